@@ -23,7 +23,7 @@ type clients struct {
 	hasBegunLastRound bool      // the last round of reads has begun, so probing stops
 	pulls             pullCount // detects a program that pulls values from its peers when it is read
 
-	ignored    toleratedLines // messages to clients that answer no request
+	ignored    toleratedLines // messages that a client has received, but that are no reply to its request
 	incomplete toleratedLines // replies to reads that lack the result field
 }
 
@@ -199,7 +199,8 @@ func (h *host) send(c *client, r *request, fields ...string) {
 	body := slices.Concat([]string{head}, fields, []string{"}"})
 
 	in := c.node.instance
-	write := func() { h.writeMessage(in, 0, c.name, body...) } // a request adds nothing to the backlog
+	const cost = 0 // a request does not count toward the network's backlog, see writeMessage
+	write := func() { h.writeMessage(in, cost, c.name, body...) }
 	if h.cfg.QueuesClients && len(c.node.inFlight) > 0 {
 		// As in Maelstrom, the request waits for the next packet to arrive at its node.
 		next := slices.MinFunc(c.node.inFlight, func(a, b *packet) int { return cmp.Compare(a.dueAt, b.dueAt) })

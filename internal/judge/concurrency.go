@@ -10,7 +10,7 @@ import (
 
 // Concurrency is the number of clients of a workload. The zero value means one client per node.
 type Concurrency struct {
-	Count     int
+	Count     int // the total number of clients, or the number per node if IsPerNode is set
 	IsPerNode bool
 }
 

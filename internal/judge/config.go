@@ -38,14 +38,14 @@ type Config struct {
 	Recovery time.Duration // the longest time from the end of the last request and fault to the final reads
 
 	// Patience, unless nil, replaces the fixed limit Recovery. The recovery reads all nodes in rounds, and calls
-	// Patience after each round whose reads are incomplete. The argument stall is the time since a round last came
-	// closer to being complete. Patience returns how long the stall may last in all before the final reads begin.
+	// Patience after each round whose reads are incomplete. The argument stall is the time since the last round that
+	// made progress. The result is the longest stall to allow: the final reads begin when a stall lasts that long.
 	Patience func(stall time.Duration) time.Duration
 
 	Timeout time.Duration // how long a client waits for a reply
 
-	// InitTimeout is how long the judge waits for a reply to init or topology. It counts from the latest such reply
-	// of any node.
+	// InitTimeout is how long the judge waits for a reply to init or topology. The wait starts anew whenever any node
+	// sends such a reply.
 	InitTimeout time.Duration
 
 	// QueuesClients imitates Maelstrom, where a request waits behind the next packet that is in flight to its

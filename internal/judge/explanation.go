@@ -34,7 +34,8 @@ type ArrivalCounts struct {
 	Explained int `json:"explained"` // the arrivals whose sender is known
 }
 
-// LostValue is a value that a final read lacks. ShownValue embeds it for any value, so Missing may be empty there.
+// LostValue is a value that a final read lacks. ShownValue also uses this type for a value that was not lost, whose
+// Missing is empty.
 type LostValue struct {
 	Value     int64   `json:"value"`
 	Origin    int     `json:"origin"`
@@ -97,7 +98,7 @@ func (r *Result) describeLostValues(h *history.History) {
 		}
 	}
 
-	// NewSet sorts its argument, so it gets a copy: the lost values must stay ahead of the excused ones.
+	// NewSet sorts its argument, so it gets a copy. In indexes, the lost values must stay ahead of the excused ones.
 	reasons := r.explainer.Reasons(history.NewSet(slices.Clone(indexes)...))
 	for _, index := range indexes {
 		r.LostValues = append(r.LostValues, r.describeValue(h, int(index), reasons[int(index)]))

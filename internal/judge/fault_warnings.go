@@ -15,15 +15,24 @@ func (h *host) warnOfIneffectiveFaults(r *Result) {
 		return
 	}
 
-	hasWarned := make(map[int]bool) // by fault number, because a fault may repeat
+	warn := func(number int) {
+		r.Warn("fault %q had no effect, because messages take no time; add --latency", h.network.faultTexts[number])
+	}
+
+	// A fault may repeat. A slow fault gets one warning in all, and a reset gets one for each entry in the timeline.
+	hasWarned := make(map[int]bool) // by fault number
 	for _, c := range h.timeline {
-		isNewSlow := c.Kind == fault.Slow && !hasWarned[c.Number]
-		// Even without latency, a reset can drop packets, such as those that wait in an uplink.
-		isHarmlessReset := c.Kind == fault.Reset && h.network.dropped == 0
-		if isNewSlow || isHarmlessReset {
-			hasWarned[c.Number] = true
-			r.Warn("fault %q had no effect, because messages take no time; add --latency",
-				h.network.faultTexts[c.Number])
+		switch c.Kind {
+		case fault.Slow:
+			if !hasWarned[c.Number] {
+				hasWarned[c.Number] = true
+				warn(c.Number)
+			}
+		case fault.Reset:
+			// Even without latency, a reset can drop packets, such as those that wait in an uplink.
+			if h.network.dropped == 0 {
+				warn(c.Number)
+			}
 		}
 	}
 }
@@ -59,8 +68,8 @@ func (h *host) warnOfSplitTopology(r *Result) {
 	}
 }
 
-// warnOfCrashedCopies warns if values are lost because all nodes that had them crashed. Such values had left their
-// origin, so they are not excused, but no retry would have saved them.
+// warnOfCrashedCopies warns if values are lost because all nodes that had them crashed. No retry would have saved such
+// a value. Its loss is still not excused, because the value had left its origin.
 func (h *host) warnOfCrashedCopies(r *Result) {
 	// With these reasons, a copy of the value may have outlived the crashes.
 	mayHaveSurvived := func(l Lack) bool {

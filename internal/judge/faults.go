@@ -22,9 +22,9 @@ func (h *host) applyChange(c fault.Change) {
 		n := h.nodes[id-1]
 		switch {
 		case h.err != nil: // the run has failed, so leave the remaining nodes alone
-		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused(): // a paused process cannot shut down, so it crashes
+		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused():
 			h.shutDown(n, faultText)
-		case c.Kind == fault.Down:
+		case c.Kind == fault.Down: // also if it is orderly but the process is paused, and so cannot shut down
 			h.crash(n, faultText)
 		case c.Kind == fault.Up:
 			h.start(n)
@@ -84,8 +84,8 @@ func (h *host) linkDropCause(p *packet) string {
 		}
 	}
 
-	// One draw decides on the loss. The total loss includes the loss of the settings, so only a draw between the two
-	// is due to a fault.
+	// One draw decides both whether the packet is lost and why. totalLoss includes settingsLoss, so a draw below
+	// settingsLoss is blamed on the settings, and a draw from there up to totalLoss on a fault.
 	settingsLoss := h.cfg.Network.Loss
 	totalLoss := link.Either(c.Loss, c.DatagramLoss) // all messages are datagrams here
 	draw := h.network.random.Float64()

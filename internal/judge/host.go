@@ -71,7 +71,7 @@ func (h *host) run(ctx context.Context) error {
 	h.ticker.Stop()
 	h.measureLoad()
 
-	// If a process has left a request unanswered, examine may find the cause. Its error then takes precedence.
+	// If a process has left a request unanswered, examine may find the cause, which is then reported instead of err.
 	silent := h.finish()
 	if silent != nil && ctx.Err() == nil {
 		err = cmp.Or(h.examine(ctx, silent), err)

@@ -35,8 +35,8 @@ const (
 	// maxPacketTypes is how many values of the type field are distinguished.
 	maxPacketTypes = 1000
 
-	// maxExplainedValues limits the number of lost values that a result explains. maxReasons limits that number
-	// times the number of nodes.
+	// maxExplainedValues limits the number of lost values that a result explains. In a large network the limit is
+	// lower: maxReasons divided by the number of nodes.
 	maxExplainedValues = 1000
 	maxReasons         = 100_000
 

@@ -17,8 +17,8 @@ const (
 	// sampleInterval is the time between two load samples, and also between two progress reports.
 	sampleInterval = 250 * time.Millisecond
 
-	// A period, such as a request or the recovery, counts as overloaded if more than overloadedFraction of it was
-	// lost to the load, and at least minLostTime. Shorter delays occur on any machine.
+	// A period, such as a request or the recovery, counts as overloaded if the time lost to the load is more than
+	// overloadedFraction of the period, and is at least minLostTime. Shorter delays occur on any machine.
 	overloadedFraction = 0.5
 	minLostTime        = time.Second
 
@@ -39,7 +39,7 @@ type load struct {
 type loadSample struct {
 	at   time.Duration // the time since host.began
 	lost time.Duration // the total time that was lost up to this sample
-	late time.Duration // the part of lost by which the judge itself was late
+	late time.Duration // the part of lost during which the judge itself was late
 }
 
 func (h *host) startMeasuringLoad() {
@@ -142,7 +142,7 @@ func (h *host) weighLoad(r *Result) (isInconclusive bool) {
 		warning = h.describeLostTime("the workload", 0, h.cfg.Duration)
 	}
 
-	// There is only one warning, so the excuse for a problem replaces the general warning and earlier excuses.
+	// The result gets only one warning: the last excuse if there is one, and otherwise the warning above.
 	excused := 0
 	for _, p := range r.Problems {
 		if excuse := h.findExcuse(r, p); excuse != "" {
@@ -166,8 +166,8 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 		return h.findExcuseForLimits(r)
 	}
 
-	// An overloaded recovery excuses any of the other problems. With Config.Patience, the recovery can last longer
-	// than Config.Recovery, and then only its last part counts.
+	// An overloaded recovery excuses every problem that is left here. With Config.Patience, the recovery can last
+	// longer than Config.Recovery. Only the last Config.Recovery before the final reads is then examined.
 	finalAt := h.elapsed()
 	if i := slices.IndexFunc(h.history.Operations, isFinalRead); i >= 0 {
 		finalAt = h.history.Operations[i].BeganAt
@@ -192,7 +192,7 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 func isFinalRead(op *history.Operation) bool { return op.Purpose == history.FinalRead }
 
 // findExcuseForLimits describes the load if it can account for every missed limit, and otherwise returns "". If
-// several limits are missed, the description is that for the last one. For the maximum latency, only the load during
+// several limits are missed, it describes the load for the last of them. For the maximum latency, only the load during
 // the spread of the slowest value counts.
 func (h *host) findExcuseForLimits(r *Result) (excuse string) {
 	for _, c := range r.Limits {
@@ -210,13 +210,13 @@ func (h *host) findExcuseForLimits(r *Result) (excuse string) {
 		}
 
 		// Estimate the fraction by which the load may have distorted the figure. A late judge delays every message, so
-		// its lateness counts in full. A wait for a CPU delays only some messages, so the square of the lost fraction
-		// bounds its effect, unless the machine is overloaded.
+		// its lateness counts in full. A wait for a CPU delays only some messages, so it counts only with the square of
+		// the lost fraction. This estimate does not hold on an overloaded machine, which excuses any miss.
 		lost, late := h.lostFractions(from, to)
 		distortion := late + lost*lost
 		relativeMiss := 1 - min(c.Value, c.Limit)/max(c.Value, c.Limit)
-		isLoadTooLow := distortion < max(relativeMiss, minDistortion) && !h.wasOverloaded(from, to)
-		if isLoadTooLow {
+		isDistortionTooSmall := distortion < max(relativeMiss, minDistortion)
+		if isDistortionTooSmall && !h.wasOverloaded(from, to) {
 			return ""
 		}
 		excuse = h.describeLostTime(period, from, to)

@@ -195,7 +195,8 @@ func (h *host) receive(in *instance, m *message) {
 	case m.dest.kind == serviceAddress:
 		h.callService(in, m)
 	default:
-		// A node that calls its peers during its setup needs their replies, so stop holding back packets to it.
+		// Packets to a node are held back during its setup. But a node that calls its peers needs their replies, so
+		// let the packets through from now on.
 		h.open(in)
 		h.transmit(in.node, m)
 	}

@@ -81,9 +81,9 @@ func (h *host) endedError(in *instance, how string, at time.Duration) error {
 	}
 
 	when := "during its setup"
-	r := in.node.client.waiting
+	pending := in.node.client.waiting
 	switch {
-	case r != nil && r.call == h.setup.topology:
+	case pending != nil && pending.call == h.setup.topology:
 		when = "before it answered topology"
 		hint += "\n" + otherWorkloadHint
 	case !in.isInitialized:
@@ -113,8 +113,8 @@ func addLogTail(err error) error {
 	return &problem.Error{Text: strings.Join(lines, "\n"), Hint: problem.HintOf(err)}
 }
 
-// backlogError describes a full backlog. It names the node that has sent the most messages, and also a node that
-// does not read its input, if most of the backlog waits for that node.
+// backlogError describes a full backlog, and names the node that has sent the most messages. If most of the backlog
+// waits for a single node, the error also says that this node reads its input too slowly.
 func (h *host) backlogError() error {
 	sender := slices.MaxFunc(h.nodes, func(a, b *node) int { return a.sent - b.sent })
 	limit := text.FormatSize(maxBacklog)

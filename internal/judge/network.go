@@ -47,7 +47,7 @@ type links struct {
 	sent  int       // the number of packets that the node has sent
 }
 
-// packet is a message without a client at either end.
+// packet is a message that nodes and services exchange. A message from or to a client is not a packet.
 type packet struct {
 	from, to *node  // nil for a service
 	src      string // the src field, as the sender wrote it
@@ -91,8 +91,8 @@ func (h *host) prepareNetwork() {
 	}
 }
 
-// writeMessage queues a message for a process. The body is given in parts, and cost is the number of bytes by which
-// the backlog falls once the message is written.
+// writeMessage queues a message for a process. The body is given in parts. Once the message is written, cost bytes
+// are subtracted from the backlog.
 func (h *host) writeMessage(in *instance, cost int64, src string, body ...string) {
 	h.network.lastID++
 	dest := in.node.name

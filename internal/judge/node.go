@@ -65,9 +65,13 @@ type setup struct {
 	nodeIDs string // the field "node_ids" of init
 	graph   string // the field "topology" of topology
 
-	initialized int           // the number of nodes that have answered init before the workload
-	repliedAt   time.Duration // when any node last answered init or topology, or resumed after a pause
-	silent      *instance     // the process that ended the run by not answering init or topology, or nil
+	initialized int // the number of nodes that have answered init before the workload
+
+	// repliedAt is when any node last answered init or topology, or resumed after a pause. The timeouts of all setup
+	// requests restart at this time; see expire.
+	repliedAt time.Duration
+
+	silent *instance // the process that ended the run by not answering init or topology, or nil
 }
 
 func (h *host) prepareSetup() {
@@ -114,7 +118,7 @@ func (h *host) start(n *node) {
 	h.tasks.Go(func() { h.readOutput(in) })
 	h.tasks.Go(func() { h.writeInput(in) })
 
-	h.tick() // starting a process takes a while
+	h.tick() // update the clock, because starting a process takes a while
 	h.send(n.client, &request{call: h.setup.init}, `"node_id":"`+n.name+`",`, h.setup.nodeIDs)
 }
 
@@ -206,7 +210,7 @@ func (h *host) resume(n *node, number int) {
 	n.pausedBy = slices.Delete(n.pausedBy, i, i+1)
 	if !n.isPaused() {
 		n.instance.process.Resume()
-		h.setup.repliedAt = h.now // a node that was paused during its setup gets the full time
+		h.setup.repliedAt = h.now // restart the timeout, in case the node was paused during its setup
 		h.release(n.instance)
 	}
 }

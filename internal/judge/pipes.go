@@ -78,7 +78,8 @@ func (p *pipes) write(cost int64, parts ...string) {
 func (h *host) writeInput(in *instance) {
 	out := bufio.NewWriterSize(in.process, bufferSize)
 	var parts []string
-	for isKilled := false; !isKilled; { // the pass after a kill removes the remaining input from the backlog
+	// After a kill, the loop makes one last pass, which removes the remaining input from the backlog.
+	for isKilled := false; !isKilled; {
 		select {
 		case <-in.wake:
 		case <-in.killed:
@@ -92,7 +93,8 @@ func (h *host) writeInput(in *instance) {
 		in.mu.Unlock()
 
 		for _, part := range parts {
-			// Errors are ignored: readOutput reports an exit, and the clients report silence.
+			// Errors are ignored. If the process has exited, readOutput reports that. If it only stops replying, the
+			// clients report that.
 			_, _ = out.WriteString(part)
 		}
 		_ = out.Flush()
@@ -180,7 +182,8 @@ func (h *host) pass(in *instance, messages []message) {
 	})
 }
 
-// reportEnd fails the run because the output of a process has ended, unless the host has killed it.
+// reportEnd is called when the output of a process has ended. It fails the run, unless a fault has taken the process
+// down.
 func (h *host) reportEnd(in *instance) {
 	at := time.Since(h.began)
 	exited := make(chan string, 1)
@@ -193,7 +196,7 @@ func (h *host) reportEnd(in *instance) {
 	}
 
 	h.do(func() {
-		if in.node.instance == in { // otherwise a fault has taken the process down
+		if in.node.instance == in { // the process is still the node's current one
 			h.fail(h.endedError(in, how, at))
 		}
 	})

@@ -28,7 +28,7 @@ func (c *Config) plan(w *workload) []plannedOperation {
 	ops := make([]plannedOperation, int(math.Round(c.Rate*c.Duration.Seconds())))
 	nodesWithClients := min(c.Graph.Len(), c.clientCount())
 
-	// The times are first drawn in arbitrary units. They are then scaled, so that end falls on the end of the workload.
+	// Draw the start times in arbitrary units first. The second loop scales them, so that end becomes c.Duration.
 	starts := make([]float64, len(ops))
 	end := 0.0
 	writes := 0
@@ -52,8 +52,9 @@ func (c *Config) plan(w *workload) []plannedOperation {
 	return ops
 }
 
-// drawCall draws a read or a write, and its argument. The argument of a write is the number of earlier writes, unless
-// the workload has drawArgument. If drawArgument rejects its draw, the choice between read and write is repeated too.
+// drawCall draws a read or a write, and its argument. The argument of a write comes from w.drawArgument, or is
+// earlierWrites if the workload lacks that function. If drawArgument fails, drawCall starts over, and may then draw a
+// read.
 func (w *workload) drawCall(random *rand.Rand, mayRead bool, earlierWrites int) (_ *call, argument int) {
 	for {
 		if mayRead && random.IntN(2) == 0 {

@@ -88,7 +88,7 @@ func (h *host) recordType(m *message) uint16 {
 func (r *recorder) typeNumber(name string) uint16 {
 	name = name[:min(len(name), excerptLength)]
 	if r.types[name] == 0 && len(r.types) < maxPacketTypes {
-		// The name is part of a line, which a copy does not keep in memory.
+		// name points into the line of a message. Clone it, so that the map does not keep the whole line in memory.
 		r.types[strings.Clone(name)] = uint16(len(r.types) + 1)
 	}
 	return r.types[name]
@@ -121,8 +121,8 @@ func (h *host) recordDrop(p *packet, cause string) {
 	record.Cause = uint16(1 + slices.Index(h.history.DropCauses, cause)) // 0 would mean "not dropped"
 }
 
-// countRead adds up the memory for the results of reads, and ends the run if it exceeds maxReadsSize. Unlike packets,
-// reads cannot be left out of the history, because the verdict needs all of them.
+// countRead adds the size of a read's result to readsSize, and ends the run if the sum exceeds maxReadsSize. Unlike
+// packets, reads cannot be left out of the history, because the verdict needs all of them.
 func (h *host) countRead(values history.Set) {
 	r := &h.network.recorder
 	r.readsSize += recordedRangeSize * cap(values)

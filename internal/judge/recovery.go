@@ -19,9 +19,9 @@ const (
 	maxRoundPause     = time.Second
 )
 
-// recover reads all live nodes in rounds. A round is complete if more time could not improve its verdict. The final
-// reads are the first round that is complete, or else the round at the end of Config.Recovery. The rounds before that
-// time are called early rounds.
+// recover reads all live nodes in rounds, until one round counts as the final reads. The last round begins when
+// Config.Recovery has passed, and always counts. The rounds before it are called early rounds. An early round counts if
+// it is complete, which means that more time could not improve its verdict.
 func (h *host) recover(ctx context.Context) error {
 	var began time.Duration
 	var pullsWhenRead bool
@@ -30,12 +30,13 @@ func (h *host) recover(ctx context.Context) error {
 		pullsWhenRead = h.clients.pulls.isPullingUsual()
 	})
 
-	// The early rounds are skipped in two cases:
-	//   - The run has a limit on messages. As in Maelstrom, the messages of the whole recovery must count.
-	//   - The program pulls values when it is read, so the rounds would help it. A search still makes one early round
-	//     for such a program, because waiting for the long recovery in every run would take too long.
 	finalAt := began + h.cfg.Recovery // when the last round begins
 	nextAt := began                   // when the next round begins
+
+	// The early rounds are skipped in two cases:
+	//   - The run has a limit on messages. As in Maelstrom, the messages of the whole recovery must count.
+	//   - The program pulls values when it is read, so the rounds would help it. But a search, which makes many runs,
+	//     still makes one early round, because waiting for the long recovery in every run would take too long.
 	isSearch := h.cfg.Patience != nil
 	if h.cfg.Limits.MaxMessagesPerOp != nil || (pullsWhenRead && !isSearch) {
 		nextAt = finalAt
@@ -56,14 +57,14 @@ func (h *host) recover(ctx context.Context) error {
 		r, err := h.readAll(ctx, status, roundAt, isLast)
 		if err != nil || r.isFinal {
 			h.recoveryTook = roundAt - began
-			return err
+			return err // nil after the final reads
 		}
 
 		if r.shortfall < leastShortfall {
 			leastShortfall = r.shortfall
 			improvedAt = roundAt
 		}
-		if h.cfg.Patience != nil {
+		if isSearch {
 			stall := roundAt - improvedAt
 			finalAt = improvedAt + h.cfg.Patience(stall)
 		}

@@ -67,19 +67,19 @@ func (h *host) receiveReply(in *instance, m *message) {
 func (h *host) receiveError(in *instance, c *client, m *message) {
 	const timeoutCode = 0
 	code := int64(timeoutCode)
-	var err error
 	if field := m.body.Get("code"); field.Type != gjson.Null {
-		code, err = strconv.ParseInt(field.Raw, 10, 64)
+		parsed, err := strconv.ParseInt(field.Raw, 10, 64)
+		if err != nil {
+			h.fail(in.lineError(m, &mistake{
+				what: "is an error whose code is not an integer",
+				hint: `an error has the form {"type": "error", "in_reply_to": 1, "code": 11, "text": "..."}`,
+			}))
+			return
+		}
+		code = parsed
 	}
 
 	r := c.waiting
-	if err != nil {
-		h.fail(in.lineError(m, &mistake{
-			what: "is an error whose code is not an integer",
-			hint: `an error has the form {"type": "error", "in_reply_to": 1, "code": 11, "text": "..."}`,
-		}))
-		return
-	}
 	if r.isSetup() {
 		h.fail(in.lineError(m, &mistake{"answers " + r.call.name + " with an error", h.setupHint(r, c.node)}))
 		return
@@ -116,8 +116,8 @@ const otherWorkloadHint = "if the program is for another workload than broadcast
 func (h *host) ignoreReply(in *instance, m *message) {
 	h.clients.ignored.add(in.node, in.lines, m.line)
 
-	// Find the request that the message may be meant for: that of the addressed client if it waits for this node, and
-	// otherwise that of the node's main client.
+	// Find the client that the message may be meant for. This is the addressed client if it waits for a reply from this
+	// node, and otherwise the node's main client.
 	c := h.clients.all[m.dest.index]
 	if c.node != in.node || c.waiting == nil {
 		c = in.node.client
@@ -205,10 +205,11 @@ func (r *request) omitsEmptyResult(m *message) bool {
 	return len(fieldsExcept(m.body, "type", "in_reply_to", "msg_id")) == 0
 }
 
-// emptyResultHint returns a further line for the hint about a missing result, if omitempty may be the cause: the call
+// emptyResultHint returns an extra line for the hint about a missing result, if omitempty may be the cause: the call
 // is a read, and the reply has no other field in place of the result. Otherwise it returns "".
 func emptyResultHint(c *call, others []string) string {
-	if c.shape == anything || len(others) > 0 {
+	isRead := c.shape != anything
+	if !isRead || len(others) > 0 {
 		return ""
 	}
 	return "\nthe field is needed even if it is empty or 0, so do not mark it omitempty in Go"

@@ -106,15 +106,15 @@ func (r *Result) nodesNote(number int) string {
 	switch {
 	case drawsNodes:
 		return " (drawn: " + nodes + ")"
-	case hasNodeID().MatchString(f.WithoutTimes()):
+	case nodeIDInFault().MatchString(f.WithoutTimes()):
 		return " (nodes: " + nodes + ")"
 	}
 	return ""
 }
 
-// hasNodeID matches a fault that refers to a node by its ID, which the program does not know. An ID is a bare number
-// that follows the kind of the fault or a separator between nodes, as in "crash 2" or "cut n0 -> 3".
-var hasNodeID = lazyre.New(`(^\w+ |[,.] ?|[>|] )\d+($|[ ,.])`)
+// nodeIDInFault matches a node ID in the text of a fault. An ID is a bare number that follows the kind of the fault or
+// a separator between nodes, as in "crash 2" or "cut n0 -> 3". The judged program knows only names, not IDs.
+var nodeIDInFault = lazyre.New(`(^\w+ |[,.] ?|[>|] )\d+($|[ ,.])`)
 
 // faultWithNames returns the text of a fault with the names of the nodes that it hit. It returns "" if the fault
 // repeats with different nodes.

@@ -12,7 +12,7 @@ import (
 
 // This file has the parts of the report that explain what happened to values.
 
-// addExplanation adds the rows that say for how many arrivals the sender is known, and why nodes lack values.
+// addExplanation adds two rows: how many arrivals have a known sender, and why nodes lack values.
 func (r *Result) addExplanation(table *text.Table) {
 	switch a := r.Arrivals; {
 	case !r.isFollowed:
@@ -114,7 +114,7 @@ func (r *Result) describeArrivalTime(a explain.Arrival) string {
 // describeUnknownSenders returns sentences about the arrivals whose sender is unknown, if there are any.
 func describeUnknownSenders(arrivals []explain.Arrival) (sentences []string) {
 	unknown := 0
-	service := "" // the first service that may have brought the value in such an arrival
+	service := "" // the first service that an arrival without a sender names
 	for _, a := range arrivals {
 		if a.From == 0 {
 			unknown++

@@ -21,8 +21,9 @@ func (h *host) callService(in *instance, m *message) {
 	line := m.line
 	lineNumber := in.lines
 
-	// Maelstrom reads a node only once after the recovery. Our additional reads, the probes, must not let the node
-	// catch up with seq-kv before that final read. So a request that serves a probe is pinned to an old version.
+	// Maelstrom reads a node only once after the recovery. The judge makes additional reads, the probes, and they must
+	// not help the node catch up with seq-kv before that final read. So a request that serves a probe is pinned:
+	// seq-kv answers it from the oldest version that the node may see.
 	isPinned := in.node.hasOnlyProbesOpen()
 
 	h.launch(h.newPacket(in.node, m), func(p *packet) {

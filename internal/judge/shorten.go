@@ -6,8 +6,9 @@ import (
 	"gossip/internal/model/link"
 )
 
-// shortenDelays is called when a fault ends that delayed some links. The filter faster selects these links. The
-// packets in flight on them then arrive no later than a packet that is sent now. That deadline is drawn once per link.
+// shortenDelays is called at the end of a fault that has delayed some links. The argument faster selects these links.
+// For each link, shortenDelays draws one deadline: the arrival time of a packet that is sent now. The packets in flight
+// on the link then arrive by that deadline.
 func (h *host) shortenDelays(faster link.Filter) {
 	type direction struct{ from, to *node }
 	deadlines := make(map[direction]time.Duration)

@@ -18,9 +18,8 @@ const (
 	// examinationTime is how long a process gets to exit after its input was closed.
 	examinationTime = time.Second
 
-	// maxReplyWait limits how long examine waits for a late reply before it closes the input; otherwise it waits for a
-	// third of the timeout. A node that waits for a peer often gives up and replies shortly after its client has
-	// timed out.
+	// A node that waits for a peer often gives up and replies shortly after its client has timed out. So examine waits
+	// for a late reply before it closes the input. It waits for a third of the timeout, but at most for maxReplyWait.
 	maxReplyWait = 1500 * time.Millisecond
 )
 
@@ -85,9 +84,9 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 		return nil // the process is busy or blocked
 	}
 
+	r := in.unanswered
 	var replies atomic.Int32   // the number of messages to clients from now on
 	var hasReplied atomic.Bool // one of these messages answers r
-	r := in.unanswered
 	in.mu.Lock()
 	in.listener = func(m message) {
 		if m.mistake == nil && m.dest.kind == clientAddress {
@@ -107,8 +106,8 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 	in.process.CloseInput()
 	in.awaitEnd(ctx, examinationTime)
 
-	// A single reply to a request of the workload proves nothing, because the node may just have been slow. An
-	// unflushed buffer would also have held the replies to earlier requests.
+	// During the workload, an unflushed buffer would also hold the replies to the requests before r. So if only one
+	// reply has appeared, the node may just have been slow.
 	mayBeSlow := !r.isSetup() && replies.Load() == 1
 	if !hasReplied.Load() || mayBeSlow {
 		return nil

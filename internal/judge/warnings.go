@@ -50,11 +50,12 @@ func (h *host) addWarnings(r *Result) {
 	}
 }
 
-// warnOfLateFaults warns of faults that begin after the workload, so that a shortened run does not pass a program
-// without testing it. Three kinds of late fault still test whether nodes catch up, and get no warning: a crash, a
-// reset at the time of a restart, and a fault that follows an earlier one without a gap.
+// warnOfLateFaults warns of faults that begin after the workload. Without the warning, a program could pass a
+// shortened run without being tested. Three kinds of late fault still test whether nodes catch up, and get no warning:
+// a crash, a reset at the time of a restart, and a fault that follows an earlier one without a gap.
 func (h *host) warnOfLateFaults(r *Result) {
-	var activeUntil time.Duration  // the latest end so far of a fault that was not late; crashes and resets aside
+	// activeUntil is the latest end of the spans so far, except crashes, resets and spans that got a warning.
+	var activeUntil time.Duration
 	hasBegun := make(map[int]bool) // by fault number; only the first occurrence of a fault can be late
 	isRestartTime := make(map[time.Duration]bool)
 

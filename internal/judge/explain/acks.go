@@ -31,8 +31,8 @@ func (e *Explainer) findAcks() {
 }
 
 // countAnswers returns for each type how many packets were sent between nodes, and how many of them are answers.
-// A packet from A to B is an answer if A sent it less than raceTime after the arrival of the latest packet with values
-// from B, and the two packets have different types.
+// A packet from A to B is compared with the latest packet with values that A had received from B. It is an answer if it
+// has another type than that packet, and was sent less than raceTime after that packet arrived.
 func (e *Explainer) countAnswers() (sent, answers map[uint16]int) {
 	sent, answers = make(map[uint16]int), make(map[uint16]int)
 	for l, packets := range e.links {
@@ -56,9 +56,9 @@ func (e *Explainer) countAnswers() (sent, answers map[uint16]int) {
 	return sent, answers
 }
 
-// ackNear returns the acknowledgement from one node to another whose arrival is closest to the time at, or nil. The
-// acknowledgement must have arrived before the time until. It may have arrived up to handlingDelay before the time at,
-// because a node handles its input with a delay.
+// ackNear returns the acknowledgement from one node to another whose arrival is closest to the time at, or nil. Only
+// arrivals between at-handlingDelay and until count. The window begins early because a node handles its input with a
+// delay.
 func (e *Explainer) ackNear(from, to int, at, until time.Duration) (nearest *history.Packet) {
 	const handlingDelay = 10 * time.Millisecond
 	distance := func(p *history.Packet) time.Duration { return (p.EndedAt - at).Abs() }
@@ -87,9 +87,9 @@ func (e *Explainer) firstOn(from, to int, after time.Duration, match func(*histo
 	return nil
 }
 
-// acksOf returns the acknowledgements that belong to the spread of the value with the given index. These are the
-// answers to the packets in naming, which name the value, and the acknowledgements that the reasons quote. It omits an
-// acknowledgement that itself names the value, because Spread.Packets already has it.
+// acksOf returns the acknowledgements that belong to the spread of the value with the given index. The argument naming
+// holds the packets that name the value. The result has the answers to these packets, and the acknowledgements that the
+// reasons quote. It omits an acknowledgement that itself names the value, because Spread.Packets already has it.
 func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason) (acks []Packet) {
 	isListed := make(map[*history.Packet]bool)
 	add := func(ack *history.Packet) {

@@ -12,7 +12,7 @@ import (
 const (
 	// raceTime is the longest time after the arrival of a packet in which a read may contradict it.
 	raceTime = 50 * time.Millisecond
-	// keptPerContradiction is how often nodes must have kept a value from packets of the type, for each contradiction.
+	// keptPerContradiction is the lowest ratio of a type's kept values to its contradictions; see typeRecord.
 	keptPerContradiction = 10
 )
 
@@ -33,12 +33,12 @@ func (e *Explainer) learn(ev *evidence) {
 		e.typeOf(packet).isRefuted = true
 	}
 
-	// Credit the delivery to a type. If packets of several types named the value before the read, the read does not
-	// show which type delivered it. The first type still gets the credit if the node relayed the value before a packet
-	// of another type arrived.
-	rest := ev.uncontradicted()
-	if len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
-		e.typeOf(rest[0]).kept++
+	// Credit the delivery to the type of the first uncontradicted packet. If packets of several types named the value,
+	// the read does not show which type delivered it. The first type then gets the credit only if the node relayed the
+	// value before a packet of another type arrived.
+	packets := ev.uncontradicted()
+	if len(packets) > 0 && (ev.isRelayed || e.hasOnlyType(ev, packets[0])) {
+		e.typeOf(packets[0]).kept++
 	}
 }
 
@@ -79,8 +79,8 @@ func (e *Explainer) hadValueAtCrash(ev *evidence, crashAt time.Duration) bool {
 // acknowledgements and heartbeats. Their sizes vary because of their sequence numbers.
 const maxSizeSpread = 32
 
-// isOpaque reports whether a node sent the packet, and packets of its type never name a value but vary in size. Such
-// packets may carry values in another form, even if no read has shown this.
+// isOpaque reports whether a packet may carry values without naming them, even if no read has shown this. Such a packet
+// comes from a node, and the packets of its type vary in size although they never name a value.
 func (e *Explainer) isOpaque(packet int) bool {
 	p := &e.h.Packets[packet]
 	t := e.h.Types[p.Type]

@@ -2,9 +2,10 @@
 // from whom each node got a value, why a node lacks a value, and what the nodes that had it did (holders.go).
 //
 // A packet names a value if its body contains that number (history.Named). Normally, a node gets a value from the
-// first packet that names it. There are two exceptions: a packet may only offer a value, and a value may travel in
-// a form that does not name it, such as a range or compressed data. The reads of the node reveal both cases. The
-// sender is then reported as unknown, unless all packets that could have brought the value came from one node.
+// first packet that names it. There are two exceptions. A packet may name a value only to offer it, without delivering
+// it. And a value may travel in a form that does not name it, such as a range or compressed data. The values that the
+// node returns in its reads reveal both cases. The sender is then reported as unknown, unless all packets that could
+// have brought the value came from one node.
 //
 //	e := explain.New(h)
 //	spread := e.Spread(index)

@@ -14,16 +14,16 @@ func (e *Explainer) Spread(index int) Spread {
 	value := history.NewSet(int32(index))
 	s := Spread{Value: e.h.Value(index), Origin: add.Node, At: add.BeganAt, Missing: e.Reasons(value)[index]}
 
-	positions := make(map[int]int) // maps an index in the history's packets to the index in s.Packets
-	var naming []*history.Packet   // the packets of s.Packets, in the form of the history
+	positions := make(map[int]int)  // maps an index in the history's packets to the index in s.Packets
+	var originals []*history.Packet // originals[i] is the history's packet that s.Packets[i] describes
 	for i := range e.h.Packets {
 		if p := &e.h.Packets[i]; isBetweenNodes(p) && p.NamedValues.Has(index) {
 			positions[i] = len(s.Packets)
 			s.Packets = append(s.Packets, e.describePacket(p))
-			naming = append(naming, p)
+			originals = append(originals, p)
 		}
 	}
-	s.Acks = e.acksOf(index, naming, s.Missing)
+	s.Acks = e.acksOf(index, originals, s.Missing)
 
 	for node := 1; node <= e.h.Nodes; node++ {
 		e.scan(node, value, func(ev *evidence) {
@@ -60,15 +60,15 @@ func (e *Explainer) describePacket(p *history.Packet) Packet {
 // unexplained returns an arrival whose sender is unknown.
 func (e *Explainer) unexplained(ev *evidence) Arrival {
 	a := Arrival{Node: ev.node, After: ev.lackedAt, At: ev.hadAt, Packet: -1}
-	rest := ev.uncontradicted()
+	candidates := ev.uncontradicted() // the packets that may have brought the value
 	if ev.hadAt == 0 {
 		// The node crashed before a read returned the value, so take the time of the first packet that delivers. There
 		// is such a packet, because scan reports this case only if hadValueAtCrash is true.
-		i := slices.IndexFunc(rest, e.delivers)
-		a.At = e.h.Packets[rest[i]].EndedAt
+		i := slices.IndexFunc(candidates, e.delivers)
+		a.At = e.h.Packets[candidates[i]].EndedAt
 	}
-	if len(rest) > 0 {
-		a.Service = e.h.Service(&e.h.Packets[rest[0]])
+	if len(candidates) > 0 {
+		a.Service = e.h.Service(&e.h.Packets[candidates[0]])
 	}
 	return a
 }
@@ -86,7 +86,8 @@ func (e *Explainer) narrowTimes(s *Spread) {
 			if child.From != a.Node {
 				continue
 			}
-			// A packet that was sent before a.After stems from an earlier arrival at the node.
+			// A packet from before a.After says nothing about this arrival. The node sent it when it had the value an
+			// earlier time.
 			if sentAt := s.Packets[child.Packet].SentAt; sentAt > a.After {
 				a.At = min(a.At, sentAt)
 			}

@@ -17,7 +17,7 @@ import (
 const (
 	// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.
 	usualRetry = time.Second
-	// backoffMargin is how many of its retry intervals a node may stay silent and still count as retrying. The margin
+	// A node counts as still retrying until it has been silent for backoffMargin times its retry interval. The margin
 	// allows for a node that doubles its interval.
 	backoffMargin = 3
 	// minTriesForLimit is the lowest number of tries that suggests a limit in the program, rather than chance.
@@ -55,7 +55,7 @@ func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	return 0, false
 }
 
-// mostTries returns the largest number of packets on a link that name the same value.
+// mostTries returns the largest number of packets on a link that name the same value. It caches the result in e.tries.
 func (e *Explainer) mostTries(l link) int {
 	if e.tries[l] > 0 {
 		return e.tries[l]
@@ -216,8 +216,8 @@ func (e *Explainer) findOvertaker(f *facts) *history.Packet {
 	})
 }
 
-// describeRestart continues the text about a crash. It names the holders that could have restored the value, unless
-// the value was sent again or may have been sent in a form that does not name it.
+// describeRestart continues the text about a crash. It names the holders that could have restored the value. It returns
+// "" if the value was sent again, or may have been sent in a packet that does not name its values.
 func (e *Explainer) describeRestart(f *facts) string {
 	holders := e.holdersNear(f.node, f.index)
 	wasSentAgain := f.late != nil || (f.dropped != nil && f.dropped.SentAt > f.crash.At)

@@ -44,7 +44,7 @@ type facts struct {
 	addedAt  time.Duration   // when a client gave the value to the node, or 0
 	readAt   time.Duration   // when the last read that returned the value began, or 0
 	received *history.Packet // the first packet that delivered the value, or else the first that offered it
-	isOffer  bool            // received only offered the value
+	isOffer  bool            // the packet in received did not deliver the value, but only offered it
 
 	isHeld bool // the node has the value, according to the events so far
 
@@ -52,8 +52,9 @@ type facts struct {
 	dropped *history.Packet // the last copy that was dropped
 	drops   int             // the number of dropped copies
 
-	tries         int           // the number of dropped copies from the sender of the last such copy
-	retryInterval time.Duration // the time between that sender's last two dropped copies; 0 if it has only one
+	// These fields describe the dropped copies from one sender: the sender of the packet in dropped.
+	tries         int           // the number of these copies
+	retryInterval time.Duration // the time between the last two of these copies; 0 if there is only one
 
 	ack *history.Packet // the acknowledgement that the reason quotes
 }

@@ -12,7 +12,7 @@ import (
 type History struct {
 	Nodes      int                // the number of nodes
 	Names      nodename.InProgram // the names of the nodes
-	FirstValue int64              // the value with index 0
+	FirstValue int64              // the values are consecutive integers: the value with index i is FirstValue+i
 	Operations []*Operation       // ascending by BeganAt
 	Adds       []*Operation       // the operations that submitted a value, by the value's index
 	Crashes    []Crash            // ascending by time

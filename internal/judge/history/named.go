@@ -13,9 +13,9 @@ const MinFollowedValue = 100_000
 // CanFollow reports whether the values of the run can be recognized in packets.
 func (h *History) CanFollow() bool { return h.FirstValue >= MinFollowedValue }
 
-// Named returns the values that a JSON body names, out of the count values that begin at first. A body names a value
-// if it contains the value as a complete sequence of digits, even in a string or a key. The fields msg_id and
-// in_reply_to do not count, nor do the digits after a decimal point.
+// Named returns the values from first to first+count-1 that a JSON body names. The Set holds each as value-first. A
+// body names a value if it contains the value as a complete sequence of digits, even in a string or a key. The fields
+// msg_id and in_reply_to do not count, nor do the digits after a decimal point.
 func Named(body string, first int64, count int) Set {
 	var indexes []int32
 	minDigits := len(strconv.FormatInt(first, 10))

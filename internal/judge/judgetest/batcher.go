@@ -153,7 +153,8 @@ func (s *batcherState) flush() {
 func (s *batcherState) handle(from string, b body) {
 	n := s.neighbors[from]
 	reply := body{Type: b.Type + "_ok", InReplyTo: b.ID}
-	all := func() []int64 { return slices.AppendSeq([]int64{}, maps.Keys(s.values)) } // not nil, because of omitzero
+	// all never returns nil, because omitzero would drop the field "messages" from the reply.
+	all := func() []int64 { return slices.AppendSeq([]int64{}, maps.Keys(s.values)) }
 
 	switch b.Type {
 	case "topology":

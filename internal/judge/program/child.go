@@ -112,8 +112,8 @@ func (c *child) signal(sig unix.Signal) {
 	}
 }
 
-// endDescendants kills all processes that a copy has left behind, and waits for the marked ones to end. The copy
-// must have exited, but its exit status must not have been collected yet.
+// endDescendants kills all processes that a copy has left behind, and waits until those that carry c.mark have ended.
+// The copy must have exited, but its exit status must not have been collected yet.
 func (c *child) endDescendants() {
 	c.mu.Lock()
 	c.hasExited = true

@@ -187,11 +187,11 @@ func interpreterOf(path string) string {
 // shellWord quotes a word for a hint, so that it can be typed into a shell.
 func shellWord(word string) string { return text.Printable(text.ShellWord(word)) }
 
-// explainStart says why the copy for the named node could not be started.
+// explainStart says why the program at path could not be started for the node with the given name.
 func explainStart(err error, name, path string) error {
 	e := problem.Wrap(err, "start %s", name)
-	// A lack of resources can occur in any step. The errors that are compared with == are unwrapped, as they come from
-	// the exec of the program itself.
+	// Any step of the start can run out of resources, so the first three cases also match wrapped errors. The other
+	// cases use == to match only a bare errno, which comes from the exec of the program itself.
 	switch {
 	case errors.Is(err, unix.EMFILE), errors.Is(err, unix.ENFILE):
 		e.Hint = "each node needs up to 5 open files; use fewer nodes, or raise the limit with ulimit -n"

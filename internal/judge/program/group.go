@@ -107,10 +107,13 @@ func (g *Group) start(name string) (*child, error) {
 		stderr.echo = func(line string) { g.echo(name, line) }
 	}
 	c, err := startChild(g.path, g.args, g.marks.next(), stderr)
-	if err == nil && len(g.running) < maxLargeLogPipes {
+	if err != nil {
+		return nil, err
+	}
+	if len(g.running) < maxLargeLogPipes {
 		growPipe(c.log.pipe, logBatchBytes)
 	}
-	return c, err
+	return c, nil
 }
 
 // CreateLog creates an additional file in the log directory, with the same size limits as the logs. It returns nil

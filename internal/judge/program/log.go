@@ -10,8 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Logs are read in rounds, so that their cost does not depend on the number of lines. Each round reads at most one
-// batch from each copy. A copy that writes faster than that, about 5 MB per second, has to wait.
+// Each running copy of the program has a log. Logs are read in rounds, so that their cost does not depend on the
+// number of lines. Each round reads at most one batch from each copy, which makes about 5 MB per second. A copy that
+// writes faster has to wait.
 const (
 	logInterval   = 50 * time.Millisecond
 	logBatchBytes = 256 << 10

@@ -13,9 +13,9 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// A mark identifies a copy and all its descendants, even those that have left its process group or lost their
-// parent. It is a large random value of the soft limit on file locks, RLIMIT_LOCKS. Linux has not enforced that
-// limit since version 2.4.25, but every process inherits it, and other processes of the user can read it.
+// A mark identifies a copy of the judged program and all its descendants, even those that have left its process group
+// or lost their parent. The mark is a large random value of the soft limit on file locks, RLIMIT_LOCKS. Linux has not
+// enforced that limit since version 2.4.25, but every process inherits it, and other processes of the user can read it.
 //
 // The alternatives are worse. An environment variable would be visible to the program, and is easily lost. A child
 // subreaper adopts orphans without learning which copy they came from, and stops working if it is killed itself.
@@ -26,7 +26,7 @@ const marksPerGroup = 1_000_000
 // marks hands out the marks of a Group, which differ only in their last six digits.
 type marks struct{ prefix, count uint64 }
 
-// newMarks draws a random prefix of 13 digits. It is below 9e12, which keeps the 19 digits of a mark within 63 bits.
+// newMarks draws a random prefix of 13 digits. The prefix is below 9e12, so that a mark of 19 digits fits into 63 bits.
 func newMarks() marks { return marks{prefix: 1e12 + rand.Uint64N(8e12)} }
 
 func (m *marks) next() mark {

@@ -14,7 +14,7 @@ import (
 // maxPipeBytes is the most that a pipe holds, unless a privileged program has enlarged it.
 const maxPipeBytes = 1 << 20
 
-// pipes are the standard streams of a copy.
+// pipes are the standard streams of a copy, which is one process of the user's program.
 type pipes struct {
 	input, output *os.File // our ends of standard input and standard output
 
@@ -42,7 +42,7 @@ func openPipes() (p pipes, err error) {
 }
 
 // openLogPipe opens the pipe for standard error. Our end is a duplicate of the descriptor that os.Pipe returns, so that
-// no os.File owns it; see pipes.log. After an error, the caller closes the ends that are not -1 or nil.
+// no os.File owns it; see pipes.log. Even after an error, the caller must close each end that is not -1 or nil.
 func openLogPipe() (ours int, theirs *os.File, err error) {
 	reader, theirs, err := os.Pipe()
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 // awaitExit waits until a child has exited, and leaves its status to be collected.
 func awaitExit(pid int) {
-	// A pidfd lets the runtime wait without a thread for each copy.
+	// With a pidfd, the Go runtime can wait for the child without blocking a thread.
 	if fd, err := unix.PidfdOpen(pid, unix.PIDFD_NONBLOCK); err == nil {
 		file := os.NewFile(uintptr(fd), "pidfd")
 		if raw, err := file.SyscallConn(); err == nil {
@@ -17,7 +17,7 @@ func awaitExit(pid int) {
 		_ = file.Close()
 	}
 
-	// This returns at once if the pidfd has worked. Otherwise, as before Linux 5.10, it blocks a thread.
+	// If the pidfd has worked, this call returns at once. Otherwise it blocks a thread, as on Linux before 5.10.
 	pollExit(pid, 0)
 }
 

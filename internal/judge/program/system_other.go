@@ -15,7 +15,7 @@ import (
 
 // awaitExit waits until a child has exited, and leaves its status to be collected.
 func awaitExit(pid int) {
-	// Only a lack of descriptors or memory makes an attempt fail.
+	// Retry until an attempt succeeds. An attempt fails only for lack of descriptors or memory.
 	_ = wait.Until(context.Background(), func() bool {
 		queue, err := unix.Kqueue()
 		if err != nil {
@@ -42,7 +42,8 @@ func growPipe(fd, bytes int) {}
 // addThreadWaits adds nothing: this system does not report how long a thread waits for a CPU.
 func addThreadWaits(map[string]time.Duration, int, bool) {}
 
-// This system has no marks, so only the process group of a copy gets signals.
+// On Linux, a mark identifies a copy of the program and all its descendants. This system has no marks, so signals reach
+// only the process group of the copy.
 type (
 	mark  struct{}
 	marks struct{}

@@ -12,8 +12,8 @@ import (
 
 // watchdogScript reads lines of the form "ID running" or "ID ended" about process groups, and keeps the latest state of
 // each group in the variable state_ID. When its input ends, it kills the groups that are still running. Then it kills
-// the marked processes, whose limits match the pattern in $1. It repeats this last step, because the marked processes
-// may be starting others.
+// the processes that have a mark (see the type mark): their file /proc/PID/limits matches the pattern in $1. It does
+// this last step three times, because the marked processes may be starting others.
 const watchdogScript = `trap '' HUP INT QUIT TERM
 while read -r id state; do
 	[ "$state" = running ] && groups="$groups $id"
@@ -30,8 +30,9 @@ done
 	done
 done`
 
-// A watchdog is a shell that kills the copies if this process dies. The shell notices even a SIGKILL, because its
-// input pipe closes. It has a session of its own, so it gets no signals for our process group or from the terminal.
+// A watchdog is a shell that kills the copies of the program if our process dies. The shell notices even a death by
+// SIGKILL, because its input pipe closes. It has a session of its own, so signals from the terminal or for our process
+// group do not reach it.
 type watchdog struct {
 	shell *exec.Cmd // nil on a system without a shell, such as a minimal container
 	input io.WriteCloser

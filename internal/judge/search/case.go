@@ -32,7 +32,7 @@ type testCase struct {
 // timedFault is a fault whose nodes and times can be shrunk.
 type timedFault struct {
 	kind        string // see faultKinds
-	nodes       []int  // ascending IDs; empty for loss, and otherwise some but not all nodes
+	nodes       []int  // ascending IDs of some nodes, never of all; empty for loss
 	by          int    // the percentage of loss, or the factor of slow; unused by the other kinds
 	from, until time.Duration
 }

@@ -6,10 +6,11 @@
 // The search draws many short cases from a seed (draw.go), and runs several at once (explore.go). It shrinks the first
 // case that fails, and repeats the shrunk case to see how often it fails (shrink.go).
 //
-// A correct program must never fail. So every fault ends, and the program gets much time to recover. A run is stalled
-// while its reads come no closer to being complete, and it fails only if it stalls for the long recovery time.
+// The search must never make a correct program fail. So every fault ends, and the program then gets a long recovery
+// time. A run is stalled while its reads come no closer to being complete. A stalled run fails only when the long
+// recovery time is over.
 //
-// To save time, the runs of the shrinking use a short recovery time instead. The shrinking also begins early, as soon
-// as a run has stalled for that short time; such a run is called a suspect. Only runs with the long recovery are
-// reported.
+// To save time, the shrinking runs its cases with a short recovery time. It also begins before any run has failed, as
+// soon as a run has stalled for the short recovery time; such a run is called a suspect. Only runs with the long
+// recovery time are reported.
 package search

@@ -64,13 +64,13 @@ func (o *Options) draw(number int) testCase {
 	c := testCase{
 		seed:        g.Uint64N(seedLimit),
 		nodes:       g.between(minNodes, maxNodes),
-		duration:    minDuration + g.timeBelow(maxDuration-minDuration+timeStep), // the step lets maxDuration occur
+		duration:    minDuration + g.timeBelow(maxDuration-minDuration+timeStep), // up to and including maxDuration
 		rate:        math.Round(g.logUniform(minRate, maxRate)),
 		concurrency: judge.Concurrency{Count: g.between(1, maxClientsPerNode), IsPerNode: true},
 	}
 	c.latency, c.meanLatency = g.latency()
 
-	// Replace the drawn settings that the user has fixed.
+	// Replace the drawn settings that the user has fixed. The topology is drawn only once the number of nodes is final.
 	if o.Fixed.Nodes || o.Fixed.Topology != nil {
 		c.nodes = base.Graph.Len()
 	}

@@ -22,10 +22,11 @@ type exploration struct {
 
 	passes         []testCase // the cases that have passed
 	repeated       int        // the number of inconclusive runs that were repeated
-	overloadsAlone int        // the number of inconclusive runs since the last pass; see maxOverloadsAlone
+	overloadsAlone int        // the inconclusive runs since the last pass that count toward maxOverloadsAlone
 	lastOverload   *trial     // the run after which the search gave up; nil if it has not given up
 
-	shrinking *shrinking // the shrinking of a suspect; nil if there is none
+	// shrinking is the shrinking of a suspect, or nil. A suspect is a run that has stalled, but has not failed yet.
+	shrinking *shrinking
 }
 
 // shrinking is a call of searcher.shrink that is in progress.
@@ -78,7 +79,7 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 	return nil, nil
 }
 
-// next returns the run to begin now, or nil. No run begins during a shrinking, which needs the machine more.
+// next returns the run to begin now, or nil. No run begins during a shrinking, so that the shrinking gets the machine.
 func (e *exploration) next() (t *trial) {
 	switch {
 	case e.running >= e.currentSlots() || e.shrinking != nil:
@@ -157,8 +158,9 @@ func (e *exploration) stopShrinking() {
 	}
 }
 
-// shrinkFailure returns the shrunk case for first, the first run that has failed. It reuses a shrinking that is in
-// progress in two cases: that shrinking began with the same run, or its result also fails and is no larger than first.
+// shrinkFailure returns the shrunk case for first, the first run that has failed. If a suspect is being shrunk,
+// shrinkFailure waits for the result. It uses that result if the suspect was first itself, or if the result also fails
+// and is no larger than first. Otherwise it shrinks first.
 func (e *exploration) shrinkFailure(ctx context.Context, first *trial) repeats {
 	if s := e.shrinking; s != nil {
 		defer s.cancel()

@@ -39,11 +39,11 @@ type Failure struct {
 	logs    string // the temporary directory with the logs of the failed run
 }
 
-// setFailure makes the result invalid. The failure that it reports is a failed run of the shrunk case small, or else
-// first, the first run that failed.
-func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
+// setFailure marks the result as invalid, and sets r.Failure. first is the first run of the search that failed, and
+// shrunk holds the runs of the shrunk case. The Failure shows a failed run from shrunk, or first if there is none.
+func (r *Result) setFailure(s *searcher, first *trial, shrunk repeats) {
 	command := func(c testCase) string { return s.command(c, s.recovery(longRecovery)) }
-	shown := cmp.Or(small.example, first)
+	shown := cmp.Or(shrunk.example, first)
 	f := &Failure{
 		Run:          first.number,
 		FirstCommand: command(first.testCase),
@@ -52,10 +52,10 @@ func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
 		Err:          shown.err,
 		logs:         shown.logs,
 	}
-	// The counts of small apply only if they are about the command that is reported.
-	if small.runs > 0 && command(small.testCase) == f.Command {
-		f.Repeats = small.runs
-		f.Failures = small.failures
+	// The counts of shrunk apply only if they are about the command that is reported.
+	if shrunk.runs > 0 && command(shrunk.testCase) == f.Command {
+		f.Repeats = shrunk.runs
+		f.Failures = shrunk.failures
 	}
 	if f.Err != nil {
 		f.Error = f.Err.Error()
@@ -99,16 +99,15 @@ func (f *Failure) writeText(p text.Page) error {
 // save writes the report, the trace and the logs of the failure into dir, or into a new directory if dir is "". It sets
 // f.Record or f.SaveErr.
 func (f *Failure) save(dir string) {
-	var err error
 	if dir == "" {
-		dir, err = os.MkdirTemp(".", "judge-failure-")
-	}
-	if err == nil {
-		err = f.writeRecord(dir)
+		dir, f.SaveErr = os.MkdirTemp(".", "judge-failure-")
+		if f.SaveErr != nil {
+			return
+		}
 	}
 
-	f.SaveErr = err
-	if err == nil {
+	f.SaveErr = f.writeRecord(dir)
+	if f.SaveErr == nil {
 		f.Record = filepath.Clean(dir)
 	}
 }

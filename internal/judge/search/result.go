@@ -165,8 +165,8 @@ func (r *Result) WriteText(p text.Page) error {
 
 	conclusion := "The machine was too loaded to decide, even with one run at a time."
 	if r.IsValid {
-		// Find how rare a bug must be to slip through with a probability of 5%. A bug that shows in the fraction p of
-		// the runs is missed by all of them with the probability (1-p)^Passed, so solve that for p.
+		// Suppose that a bug shows in the fraction p of all runs. The search then misses it with the probability
+		// (1-p)^Passed. percent is the p at which that probability is 5%.
 		const missProbability = 0.05
 		percent := 100 * (1 - math.Pow(missProbability, 1/float64(r.Passed)))
 		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.",

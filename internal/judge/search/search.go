@@ -44,8 +44,9 @@ type Options struct {
 	Progress func(status string, isMilestone bool)
 }
 
-// Parallel returns the largest number of runs at once. Shrinking a run can add the same number of runs again. A run
-// mostly waits, so a core can handle several. The overall limit bounds the memory of their processes.
+// Parallel returns how many runs may look for a failure at once. While a failure is being shrunk, up to twice as many
+// runs can be under way. A run mostly waits, so a core can handle several. The overall limit bounds the memory of
+// their processes.
 func (o *Options) Parallel() int {
 	const perCore, limit = 6, 16
 	return min(perCore*o.Cores, limit)
@@ -93,23 +94,24 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	began := time.Now()
 	e := &exploration{searcher: s}
 	defer e.stopShrinking()
-	first, err := e.run(ctx)
+	failed, err := e.run(ctx) // the first run that has failed; nil if all have passed
 	if err != nil {
 		return nil, err
 	}
 
 	r := e.result()
-	if first != nil && !first.hasBegun { // the setup has failed, which no fault causes, so there is nothing to shrink
-		r.setFailure(s, first, repeats{})
+	if failed != nil && !failed.hasBegun {
+		// The run has failed in its setup. No fault can be the cause, so there is nothing to shrink.
+		r.setFailure(s, failed, repeats{})
 		if o.RecordDir != "" {
 			r.Failure.save(o.RecordDir)
 		}
-		return nil, first.err
+		return nil, failed.err
 	}
-	if first != nil {
+	if failed != nil {
 		s.report(asMilestone, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
-			first.number, strings.TrimPrefix(first.summary(), "invalid: "))
-		r.setFailure(s, first, e.shrinkFailure(ctx, first))
+			failed.number, strings.TrimPrefix(failed.summary(), "invalid: "))
+		r.setFailure(s, failed, e.shrinkFailure(ctx, failed))
 		r.Failure.save(o.RecordDir)
 	}
 

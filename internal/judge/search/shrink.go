@@ -31,8 +31,9 @@ func (r repeats) failsAtAll() bool { return r.failures > 0 }
 // failsOften reports whether at least half of the runs failed.
 func (r repeats) failsOften() bool { return r.failures > 0 && 2*r.failures >= r.runs }
 
-// shrink looks for a smaller form of a failing case, and returns its repeats under the long recovery. If no smaller
-// case fails, it returns the repeats of the original. If ctx ends, it returns what it has found so far.
+// shrink looks for a smaller form of a failing case. It runs that form several times with the long recovery, and
+// returns the result. If no smaller case fails, it does the same with the original. If ctx ends, it returns what it has
+// found so far.
 func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
 	// Each reducer proposes smaller cases, of which at most one becomes the next step. removeFaults is listed twice,
 	// so that it can remove more faults from its own result.
@@ -50,8 +51,8 @@ func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
 
 	best, isOriginal := s.chooseReliable(ctx, steps)
 
-	// If no run has ever dropped a message, as with a program that only calls services, the faults that merely drop
-	// messages have had no effect.
+	// Remove the faults that only drop messages if no run has ever dropped a message, because they have had no effect.
+	// This happens with a program that only calls services.
 	if !s.hasDropped.Load() {
 		best.faults = slices.DeleteFunc(slices.Clone(best.faults), timedFault.dropsMessages)
 	}
@@ -84,8 +85,9 @@ func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase) (r
 }
 
 // chooseReliable chooses the step to report, and says whether that is step 0, the original case. It takes the last step
-// if that was run several times and always failed. Otherwise it repeats the last step and up to maxFallbacks earlier
-// ones, going backward until a step fails often. Of these steps, it takes the one with the most failures.
+// if that step was run several times and always failed. Otherwise it runs the steps again, from the last one backward.
+// It stops at a step that fails often, or after going back by maxFallbacks steps. Of the steps that it has run, it
+// takes the one with the most failures.
 func (s *searcher) chooseReliable(ctx context.Context, steps []repeats) (best testCase, isOriginal bool) {
 	const maxFallbacks = 2
 	last := len(steps) - 1
@@ -270,7 +272,7 @@ func (c testCase) withShortWorkload() testCase {
 			last = max(last, f.from)
 		}
 	}
-	first = min(first, last)         // without such a fault, this makes first 0, like last
+	first = min(first, last)         // 0 if the loop has found no fault
 	shift := max(first-shortLead, 0) // how much earlier the faults begin
 
 	short := c.withFaults(slices.Clone(c.faults))

@@ -81,7 +81,7 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 	}
 
 	// A run that passed has recovered from its last stall too. Ignore that stall if it took three quarters of the
-	// recovery time or more: the run may have been lucky rather than slow.
+	// recovery time or more, because the run may then have recovered only by luck.
 	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
 		s.learnStall(lastStall)
 	}

@@ -41,7 +41,7 @@ func (s *replicated) handle(_ Caller, r request) (answer, error) {
 	chosen := &s.replicas[number]
 	r.createsKey = false // Maelstrom's lww-kv ignores create_if_not_exists
 	a, next := r.apply(chosen.entries[r.key].value)
-	if next == absent {
+	if next == absent { // the request stores nothing
 		return a, nil
 	}
 

@@ -23,7 +23,8 @@ type sequential struct {
 	rng   *rand.Rand
 }
 
-// A change records the entry that a version replaced. It is the zero value if the version changed nothing.
+// A change records the key that a version wrote, and the value that the key had before. A version that wrote nothing
+// has the zero change.
 type change struct {
 	key      string
 	previous value
@@ -40,7 +41,8 @@ func newSequential(space *quota, rng *rand.Rand) *sequential {
 }
 
 func (s *sequential) handle(caller Caller, r request) (answer, error) {
-	// Choose the version that answers: a random one from the oldest that the caller may see to the newest.
+	// Choose the version that answers. Begin with the oldest that the caller may see. Unless the caller is pinned, draw
+	// a random version from there to the newest.
 	oldestKept := s.newest - len(s.changes)
 	version := max(s.seen[caller.Name], oldestKept)
 	if !caller.IsPinned {
@@ -64,8 +66,9 @@ func (s *sequential) handle(caller Caller, r request) (answer, error) {
 	return a, nil
 }
 
-// noteStaleness records or clears the last stale read of a caller. The argument seen is the value of the request's
-// key in the version that answered the request.
+// noteStaleness records a stale read if the answer was not based on the newest value of the key. Otherwise it clears
+// the caller's last stale read, if that read was of the same key. The argument seen is the value of the key in the
+// version that answered the request.
 func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
 	newest := s.values[r.key]
 	key := excerpt(r.key)
@@ -84,8 +87,8 @@ func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
 	s.stale[caller.Name] = read
 }
 
-// valueAt returns the value of a key in one of the kept versions. If later versions changed the key, the first of these
-// changes has recorded the value that it replaced. Otherwise the key still has that value.
+// valueAt returns the value that a key has in one of the kept versions. The first change of the key after that version
+// has recorded this value as previous. If there is no such change, the value is the same as in the newest version.
 func (s *sequential) valueAt(version int, key string) value {
 	laterVersions := s.newest - version
 	for _, later := range s.changes[len(s.changes)-laterVersions:] {
@@ -98,7 +101,7 @@ func (s *sequential) valueAt(version int, key string) value {
 
 // addVersion creates a version in which the key has the value next. If next is absent, the key keeps its value.
 func (s *sequential) addVersion(key string, next value) error {
-	// The replaced value moves to s.changes, so it keeps its space until its change is the oldest and is discarded.
+	// The replaced value frees no space yet, because it moves to s.changes. Only discarding the oldest change does.
 	isFull := len(s.changes) == keptVersions-1 // there is one change between each two versions
 	growth := entrySize(key, next)
 	if isFull {

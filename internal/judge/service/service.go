@@ -46,8 +46,8 @@ type Caller struct {
 	Name string
 	At   time.Duration // the time of the request; it is only copied to StaleRead.At
 
-	// IsPinned makes seq-kv answer from the oldest version that it may use. A request that changes nothing then
-	// does not bring the caller closer to the newest version.
+	// IsPinned makes seq-kv answer from the oldest version that the caller may see, instead of a random one. So the
+	// caller stays at that version as long as its requests change nothing.
 	IsPinned bool
 }
 

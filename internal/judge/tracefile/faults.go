@@ -14,7 +14,8 @@ import (
 
 // spansDuring returns the faults, other than crashes, that were in force at any time between first and last.
 func spansDuring(run Run, first, last time.Duration) []fault.Span {
-	// Faults are cut off at the end of the run. That end must be after last, or the trace would show them as ending.
+	// The spans are cut off at end, which must be after last. Otherwise the trace would show the end of a fault that
+	// was in fact still in force.
 	end := max(run.End, last+time.Nanosecond)
 	spans := run.Faults.Spans(end)
 	for i := range spans {
@@ -52,7 +53,7 @@ func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 				events = append(events, event{at: c.At, kind: trace.Crashed, node: node})
 			case c.Kind == fault.Up && c.At > first:
 				events = append(events, event{at: c.At, kind: trace.Restarted, node: node})
-			case c.Kind == fault.Up: // the node was back in time, so forget its crash
+			case c.Kind == fault.Up: // the node was back by the time first, so remove its crash
 				events = slices.DeleteFunc(events, func(e event) bool { return e.node == node })
 			}
 		}

@@ -13,8 +13,8 @@ import (
 const maxPackets = 100_000
 
 // lastInformative returns the time of the last event that explains which nodes have the value. These events are
-// arrivals, crashes, restarts, the events that the reasons mention, and the first packet to each node that lacks the
-// value. If a node had the value and did not keep it, the final reads count too.
+// arrivals, crashes, restarts, the events that the reasons in spread.Missing mention, and the first packet to each node
+// that lacks the value. If a node had the value and did not keep it, the final reads at run.End count too.
 func lastInformative(spread explain.Spread, run Run) time.Duration {
 	last := spread.At
 	wasReached := map[int]bool{spread.Origin: true}
@@ -51,14 +51,14 @@ func lastInformative(spread explain.Spread, run Run) time.Duration {
 type importance int
 
 const (
-	essential importance = iota // the packet delivered the value, or a reason mentions it
+	essential importance = iota // the packet delivered the value, or a reason in Spread.Missing mentions the packet
 	ordinary                    // the packet was lost, or its receiver lacked the value
 	duplicate                   // the receiver already had the value
 )
 
 // choosePackets returns the indexes of the packets that were sent up to the time last, in ascending order. If there
-// are more than limit, it first leaves out duplicates, and then ordinary packets. In both classes, it leaves out the
-// latest packets first. Essential packets always stay.
+// are more than limit, it leaves out duplicates, and then ordinary packets if necessary. Within each of these classes,
+// the earliest packets stay. Essential packets always stay.
 func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, trace.OmittedPackets) {
 	var byImportance [duplicate + 1][]int
 	var omitted trace.OmittedPackets
@@ -116,7 +116,7 @@ func rankPackets(spread explain.Spread) []importance {
 		}
 	}
 
-	// The packet of an arrival with a known sender has delivered the value.
+	// A packet that has delivered the value is essential. An arrival names its packet only if the sender is known.
 	for _, a := range spread.Arrivals {
 		if a.From != 0 {
 			ranks[a.Packet] = essential
@@ -128,8 +128,8 @@ func rankPackets(spread explain.Spread) []importance {
 // maxAcks keeps the header of a trace below about 1 MB.
 const maxAcks = 5000
 
-// chooseAcks returns the first maxAcks acknowledgements that have arrived or were dropped. The trace lacks the packets
-// that were sent after the time last, so chooseAcks leaves out the acknowledgements that may answer those packets.
+// chooseAcks returns the first maxAcks acknowledgements that have arrived or were dropped. It skips an acknowledgement
+// that may answer a packet sent after the time last, because the trace omits such packets.
 func chooseAcks(spread explain.Spread, last time.Duration) (acks []trace.Ack) {
 	type way struct{ from, to int }
 	// omittedSince says when the first omitted packet was sent on each link. The loop goes backward, so that the

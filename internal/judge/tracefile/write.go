@@ -34,8 +34,8 @@ const maxText = 500
 
 // Write writes the trace of a value. It fails only if out does.
 func Write(out io.Writer, run Run, spread explain.Spread) error {
-	// The trace runs from the submission of the value to the time last. That time is extended to include the
-	// arrivals and losses of the chosen packets.
+	// The trace begins with the submission of the value. It ends with the last informative event, or later if a chosen
+	// packet arrives or is lost after that event.
 	last := lastInformative(spread, run)
 	chosen, omitted := choosePackets(spread, last, maxPackets)
 	for _, i := range chosen {
@@ -107,8 +107,8 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 		sent := event{at: p.SentAt, kind: trace.Sent, node: p.From, peer: p.To, packet: id, bodyType: p.Type}
 		events = append(events, sent)
 
-		// An EndedAt of 0 normally means that the packet is in flight. But a packet that was sent at time 0 and
-		// delivered the value has arrived at time 0.
+		// An EndedAt of 0 means that the packet is in flight, or that it arrived at time 0. Such a packet counts as
+		// received only if it was sent at time 0 and delivered the value.
 		switch {
 		case p.DroppedBy != "":
 			lost := event{at: p.EndedAt, kind: trace.Lost, node: p.From, peer: p.To, packet: id, cause: p.DroppedBy}

@@ -23,7 +23,8 @@ type Sum struct {
 //
 // A delta is uncertain if its request got an error or no reply. It is also uncertain if its node crashed later,
 // because nothing shows whether the delta had left that node. After such a crash, the final reads must agree with each
-// other. Uncertain deltas must also not let a program pass that simply ignores all deltas; see checkCounting.
+// other. If many deltas are uncertain, even a program that ignores all deltas may return a possible sum; checkCounting
+// rejects such a run.
 func Counter(h *history.History) Verdict {
 	v := newVerdict(h)
 	finals := v.checkFinalReads(h)
@@ -123,9 +124,11 @@ func newSum(certain int64, uncertain map[int]int) *Sum {
 			s.Max += int64(delta * count)
 		}
 
-		// Relative to Min, including a positive delta and omitting a negative one both add the delta's magnitude.
-		// Shifting the bits of possible adds an amount to every possible sum, and the Or keeps the sums without it.
-		// To save steps, equal deltas are added in groups of 1, 2, 4 and so on, which can form every count.
+		// Min includes every negative delta and no positive one. So each delta can raise the sum by its magnitude: a
+		// positive delta by counting, and a negative one by not counting.
+		//
+		// Lsh raises every possible sum by an amount, and Or keeps the old sums possible too. To save steps, equal
+		// deltas are added in groups of 1, 2, 4 and so on. Any number of them up to count is a sum of such groups.
 		magnitude := max(delta, -delta)
 		for group := 1; count > 0; group *= 2 {
 			group = min(group, count)

@@ -17,7 +17,7 @@ type Values struct {
 	Known        int `json:"known"`
 	Stable       int `json:"stable"`  // known, and in every final read that was answered
 	Lost         int `json:"lost"`    // known, missing from a final read, and not excused
-	Excused      int `json:"excused"` // known and missing, but its node crashed before the value left it
+	Excused      int `json:"excused"` // known and missing, but never left its node before that node crashed
 }
 
 // SetRead counts the values of a final read.
@@ -111,11 +111,11 @@ func findKnown(h *history.History, reads []*history.Operation) (acknowledged, kn
 	return acknowledged, known.Union(acknowledged), knownAt
 }
 
-// findExcused returns those values in lacking that never left their node before it crashed. A value has left its node
-// if a packet that names it has arrived elsewhere, or if a read at another node has returned it. A value that was seen
-// after the crash is not excused either.
+// findExcused returns the values in lacking that a crash excuses. Such a value was added at a node that crashed
+// afterward, and was seen neither at another node nor after the crash. A value is seen at a node when a read there
+// returns it, or when a packet that names it arrives there from another sender.
 func findExcused(h *history.History, reads []*history.Operation, lacking history.Set) history.Set {
-	// The candidates are the values whose node crashed after it got them.
+	// The candidates are the values whose node crashed after the add began.
 	crashedAt := make(map[int]time.Duration) // by the value's index
 	var indexes []int32
 	for i := range lacking.All() {
@@ -241,8 +241,8 @@ func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set,
 		return
 	}
 
-	// The latency of a value ends with the last read that lacks it. So go through the reads backward, and measure each
-	// value at the first read found to lack it. A value that no read lacks keeps the latency 0.
+	// The latency of a value ends with the last read that lacks the value. So go through the reads backward, and
+	// measure each value as soon as a read lacks it. A value that no read lacks keeps the latency 0.
 	byIndex := make([]int64, len(knownAt)) // the latency of each value, in ms
 	unmeasured := stable
 	for _, read := range slices.Backward(reads) {
