@@ -65,7 +65,7 @@ func (s series) addDeliveries(status wire.Status, durable bool) {
 		delivered = int64(status.Messages + status.Forgotten)
 		delaySeconds = traffic.DelaySum.Seconds()
 		knowsDelivered = !durable
-		// The oldest releases report no Delays either. Such a node has received relays, but counts no arrivals.
+		// The oldest releases report no Delays either. The sign of this is that relays were received, but arrived is 0.
 		knowsArrived = arrived > 0 || traffic.RelaysReceived == 0
 	}
 

@@ -44,13 +44,13 @@ func Write(ctx context.Context, w io.Writer, dir cluster.StateDir, network strin
 		return err
 	}
 
-	families, err := registry.Gather()
+	families, gatherErr := registry.Gather() // may return some families despite an error
 	for _, family := range families {
 		if _, err := expfmt.MetricFamilyToText(w, family); err != nil {
 			return err
 		}
 	}
-	return err
+	return gatherErr
 }
 
 // waitFor returns how long to wait for the nodes, given the scraper's timeout in seconds. A quarter of the
@@ -94,5 +94,5 @@ func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Du
 	registry := prometheus.NewRegistry()
 	nodes := network.Survey(bounded)
 	registry.MustRegister(collector{nodes: nodes, durable: network.Record().Durable})
-	return registry, ctx.Err()
+	return registry, ctx.Err() // the end of the wait is not an error, but the end of the caller's context is
 }

@@ -92,8 +92,8 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 	return sent, err
 }
 
-// Wait waits until enough nodes have every message that the origin accepted from s.FirstID to s.LastID. This
-// includes other clients' messages with the same topic, because nodes only count messages.
+// Wait waits until enough nodes have every message that the origin accepted from s.FirstID to s.LastID. Nodes only
+// count the messages in that range, so the wait includes messages that other clients published there on the same topic.
 func (s Sent) Wait(ctx context.Context, w *observe.Waiter, origin *client.Client) (*observe.Spread, error) {
 	_, first, firstErr := gossip.ParseID(s.FirstID)
 	_, last, lastErr := gossip.ParseID(s.LastID)
@@ -169,23 +169,24 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 		defer close(lines)
 		input := textfile.NewLines(in, gossip.DefaultTextLimit)
 		for {
-			text, err := input.Next()
-			var tooLong error
-			if errors.Is(err, textfile.ErrLineTooLong) {
-				tooLong = errLineTooLong // only this line is refused, and reading continues
-			} else if err != nil {
+			content, err := input.Next()
+			isTooLong := errors.Is(err, textfile.ErrLineTooLong) // only this line is refused, and reading continues
+			if err != nil && !isTooLong {
 				s.readErr = err
 				return
 			}
 
+			invalid := errLineTooLong
+			if !isTooLong {
+				invalid = observe.CheckText(content)
+			}
 			message := client.PublishRequest{
-				Text:     text,
+				Text:     content,
 				Topic:    s.Topic,
 				Relays:   s.Relays,
 				Number:   input.Number(),
 				IsUrgent: s.IsUrgent,
 			}
-			invalid := cmp.Or(tooLong, observe.CheckText(text))
 			select {
 			case lines <- line{message, invalid}:
 			case <-ctx.Done():

@@ -85,7 +85,7 @@ type target struct {
 	// fetched is the position in the node's list of deliveries at which the next fetch begins. It starts after
 	// the deliveries that preceded the load.
 	fetched int
-	// lastFetchedNS identifies the message of the last fetched delivery, by the time at which its origin accepted it.
+	// lastFetchedNS is the deliveryOriginNS of the last fetched delivery. It serves as the ID of that message.
 	lastFetchedNS int64
 
 	missing    int // the number of the run's messages whose delivery has not been fetched

@@ -26,8 +26,8 @@ const (
 	defaultSeconds       = 2       // how long messages are published if there is a rate
 )
 
-// These limits keep a default run below ten seconds. The node's last replies (see replyGrace) are awaited during
-// defaultTimeout, so they add no time.
+// These limits keep a default run below ten seconds. The wait for the last replies (see replyGrace) overlaps with
+// defaultTimeout, so it adds no time.
 const (
 	publishLimit   = 3 * time.Second // how long publishing may take
 	defaultTimeout = 4 * time.Second // how long the messages may then take to arrive everywhere
@@ -129,8 +129,8 @@ func (p Plan) due(number int) time.Duration {
 	return time.Duration(float64(number) / p.Rate * float64(time.Second))
 }
 
-// text returns the text of a message, which has p.Size bytes. A very short text consists only of the last digits
-// of the message's number.
+// text returns the text of a message, which has p.Size bytes. Unless it is random, a text consists of a head that ends
+// in the message's number, and of padding. If the head is too long, the text has only the end of the head.
 func (p Plan) text(number int) string {
 	if p.isRandom {
 		const seed = 1

@@ -210,8 +210,8 @@ func (r *run) publishAll(ctx context.Context) (end time.Time, err error) {
 	}
 	all.Wait()
 
-	// Deliveries name a message by the time on its origin's clock, so the table's key keeps that time. Only the
-	// message itself gets the time on this machine's clock.
+	// m.Time is on the clock of the message's origin, and is part of m.Key. Deliveries name a message by that time, so
+	// add the message to the table first, and only then convert m.Time to this machine's clock.
 	for _, n := range r.origins {
 		for i := range n.accepted {
 			m := &n.accepted[i]
@@ -308,10 +308,10 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 		}
 		r.countDeliveries(fetching)
 
-		isIncomplete := func(n *target) bool { return n.missing != 0 && n.err == nil }
-		complete := !slices.ContainsFunc(r.nodes, isIncomplete)
+		lacksMessages := func(n *target) bool { return n.missing != 0 && n.err == nil }
+		mustWait := slices.ContainsFunc(r.nodes, lacksMessages)
 		timedOut := !time.Now().Before(deadline)
-		if complete || ctx.Err() != nil || timedOut {
+		if !mustWait || ctx.Err() != nil || timedOut {
 			return nil
 		}
 	}

@@ -51,10 +51,11 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 	living, dead := askEach(network, nodes, func(id int) (T, error) { return Ask(ctx, network, id, request) })
 
 	a = Agreement{Dead: text.OrEmpty(dead), Silent: []int{}}
+	var firstErr error
 	for _, r := range living {
 		if r.err != nil {
 			a.Silent = append(a.Silent, r.node)
-			err = cmp.Or(err, r.err)
+			firstErr = cmp.Or(firstErr, r.err)
 		} else {
 			replies = append(replies, r)
 		}
@@ -65,8 +66,8 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 		return nil, a, context.Cause(ctx)
 	case len(replies) > 0:
 		return replies, a, nil
-	case err != nil:
-		return nil, a, err
+	case firstErr != nil:
+		return nil, a, firstErr
 	}
 
 	// There was no live node to ask.
@@ -231,7 +232,7 @@ func errDisagreement(a *Agreement, timeout time.Duration, faults []record.Fault)
 	}
 }
 
-// withNewAnswers appends to order the answers that it does not contain yet, the most common answer first.
+// withNewAnswers returns order with the new answers of a appended, the most common new answer first.
 func withNewAnswers(order []string, a *Agreement) []string {
 	for _, group := range groupByAnswer(a.answers) {
 		if answer := a.answers[group[0]]; !slices.Contains(order, answer) {

@@ -52,8 +52,8 @@ func askEach[T any](network *cluster.Network, nodes []record.Node,
 	return living, dead
 }
 
-// nodeClient is a live node with a client connected to it. Its field value is the client, or nil if the node does not
-// reply.
+// nodeClient holds the ID of a live node and, in the field named value, a client that is connected to the node. The
+// client is nil if the node does not reply.
 type nodeClient = reply[*client.Client]
 
 // openClients connects to the subscribers of a topic, or to all nodes if the topic is "". It fails only if ctx ends.
@@ -100,13 +100,13 @@ func Messages(ctx context.Context, network *cluster.Network, node int, which, to
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 
-	client, err := network.Dial(ctx, node)
+	c, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
-	defer client.Close()
+	defer c.Close()
 
-	messages, err := client.FetchTopic(ctx, which, topic)
+	messages, err := c.FetchTopic(ctx, which, topic)
 	if err != nil {
 		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
 	}
@@ -119,9 +119,8 @@ type PeerTree struct {
 	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
 	Peers []*Peer `json:"peers"`
 
-	// showsDirections adds the direction of each link to the text output. It is only true in the topology "dial". In
-	// the other topologies, scripts rely on the output of the Python program that preceded gossip, which has no
-	// directions.
+	// showsDirections adds the direction of each link to the text output. It is only true in the topology "dial". The
+	// other topologies keep the output of the Python program that preceded gossip, because scripts rely on that output.
 	showsDirections bool
 }
 

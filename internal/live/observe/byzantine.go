@@ -47,20 +47,20 @@ func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 		return m
 	}
 
-	original := gossip.Message{Key: gossip.Key{Time: m.TimeNS}, Text: asked}
-	text, acceptedNS, err := gossip.ParseID(asked)
-	askedByID := err == nil && acceptedNS == m.TimeNS
-	if askedByID {
-		original.Text = text
+	originalText := asked
+	if textInID, acceptedNS, err := gossip.ParseID(asked); err == nil && acceptedNS == m.TimeNS {
+		originalText = textInID // the user asked by ID
 	}
+
+	original := gossip.Message{Key: gossip.Key{Time: m.TimeNS}, Text: originalText}
 	m.ID, m.Text = original.ID(), original.Text
 	return m
 }
 
 // lacks reports whether a node has replied, but its reply does not contain the message.
 func lacks(r reply[[]wire.TracedMessage], message wire.TracedMessage) bool {
-	return r.err == nil &&
-		!slices.ContainsFunc(r.value, func(m wire.TracedMessage) bool { return isSameMessage(m, message) })
+	isMessage := func(m wire.TracedMessage) bool { return isSameMessage(m, message) }
+	return r.err == nil && !slices.ContainsFunc(r.value, isMessage)
 }
 
 // remarks returns the words that follow a node's delivery time in the tree.
@@ -87,8 +87,8 @@ func (t *Traced) addByzantineRows(table *text.Table, p text.Page) {
 	}
 }
 
-// countedNoun returns the noun for the nodes that count for a message, given the number of Byzantine nodes and
-// the message's topic.
+// countedNoun returns the noun for the nodes that the summary of a message counts, such as "honest node". byzantine is
+// the number of Byzantine nodes, and topic is the topic of the message.
 func countedNoun(byzantine int, topic string) string {
 	if byzantine > 0 {
 		return "honest " + nodeNoun(topic)

@@ -12,7 +12,7 @@
 // # The tree
 //
 // The tree of a trace consists of the paths of all deliveries. A node on such a path keeps its place in the tree even
-// if it has since exited, and that place is then shown without a delivery. The same applies to a node that was
-// restarted and got another copy later; it appears a second time, on the path of that copy. So the tree never has a
-// cycle, and shows every node that has the message.
+// if it has since exited or restarted, and that place is then shown without a delivery. If a restarted node got another
+// copy later, it appears a second time, on the path of that copy. So the tree never has a cycle, and shows every node
+// that has the message.
 package observe

@@ -192,7 +192,7 @@ func withoutColumns(rows [][]string, headings ...string) [][]string {
 }
 
 // writeRows writes rows as a table; the first row holds the headings. If the table leaves too little room for its
-// last column, each row becomes a block instead, with one line for each heading and cell.
+// last column, each row becomes a block instead. A block has a line for each cell, with the heading before the cell.
 func writeRows(p text.Page, rows [][]string) error {
 	const minLastColumn = 16
 	var t text.Table

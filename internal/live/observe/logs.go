@@ -126,8 +126,9 @@ type logFile struct {
 	rotatedAt time.Time // the modification time of the rotated file when it was last read
 }
 
-// read returns the complete lines that were written since the last call. A rotation moves the lines of a log to a
-// second file. If that has happened meanwhile, f.offset refers to the second file, so its rest is read first.
+// read returns the complete lines that were written since the last call. A rotation moves the lines of the log to the
+// rotated file. If that has happened since the last call, read finishes the rotated file from f.offset on, and then
+// reads the log from its beginning.
 func (f *logFile) read() ([]LogLine, error) {
 	var older []LogLine
 	rotated := f.path + statedir.RotatedSuffix

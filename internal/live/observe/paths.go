@@ -50,8 +50,8 @@ func findPaths(ctx context.Context, network *cluster.Network, topic string) path
 	return p
 }
 
-// without returns the paths as they would be without the faults for which ends is true. The end of a crash fault
-// restarts its nodes.
+// without returns the paths as they would be after the end of the faults that ends selects. When a crash fault ends,
+// its nodes are restarted.
 func (p paths) without(ends func(record.Fault) bool) paths {
 	after := p
 	after.rec.Faults = slices.DeleteFunc(slices.Clone(p.rec.Faults), ends)
@@ -60,7 +60,8 @@ func (p paths) without(ends func(record.Fault) bool) paths {
 	return after
 }
 
-// cutOff returns the wanted nodes that have no path from any holder of the message.
+// cutOff returns the wanted nodes that have no path from any holder of the message. It omits dead nodes, and nodes that
+// do not subscribe to the topic.
 func (p paths) cutOff(holders, wanted []int) []int {
 	isUnreached := make(map[int]bool) // the nodes that would forward the message and that the search has not reached
 	for _, node := range p.rec.Nodes {
@@ -118,7 +119,8 @@ func (p paths) hint(cutOff []int, origin int) string {
 		return faultsHint(p.rec.Faults, func(f record.Fault) bool { return f.Blocks() || f.Kind == fault.Down })
 	}
 
-	lossless := healed.without(func(record.Fault) bool { return true }) // only link settings were left
+	// Now end the link settings too, which are the only faults that remain in healed.
+	lossless := healed.without(func(record.Fault) bool { return true })
 	if helps(lossless) {
 		return "the links lose every packet; gossip heal loss ends that"
 	}

@@ -18,10 +18,10 @@ type Surveyor interface {
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
 }
 
-// AwaitNonePending polls the nodes, and returns once none of them has had messages pending (see wire.Status.Pending)
-// for as long as calm. It also returns if the network cannot be queried, or if ctx ends.
+// AwaitNonePending polls the nodes until the duration calm has passed without any node having messages pending (see
+// wire.Status.Pending). It also returns if the network cannot be queried, or if ctx ends.
 func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
-	const interval = time.Second // rarely, because each poll adds to the CPU time that gossip bench reports
+	const interval = time.Second // long, because each poll adds to the CPU time that gossip bench reports
 	isPending := func(node cluster.NodeInfo) bool { return node.Status.Pending }
 
 	calmSince := time.Now()

@@ -103,7 +103,7 @@ func (known ringCache) askForViews(ctx context.Context, network *cluster.Network
 	answers := make(map[int]string)
 	for _, r := range replies {
 		if _, isKnown := known[r.value.Digest]; !isKnown {
-			// The new reply replaces the first, because the node's ring may have changed in between.
+			// Replace the whole first reply, because the node's ring may have changed since that reply.
 			if r.value, err = Ask(ctx, network, r.node, ringRequest(withTokens)); err != nil {
 				agreement.Silent = append(agreement.Silent, r.node)
 				continue

@@ -14,7 +14,7 @@ import (
 type Node struct {
 	ID          int
 	Arrivals    []Arrival // in order; the first is the delivery
-	WithoutPath int       // the number of further arrivals, whose paths were not kept
+	WithoutPath int       // the number of arrivals that are not in Arrivals, because their paths were not kept
 
 	IsByzantine  bool // the node is Byzantine, so the summary leaves it out
 	IsOutsider   bool // the node does not subscribe to the topic, so the summary leaves it out

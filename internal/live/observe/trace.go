@@ -70,7 +70,7 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 		return t, nil
 	}
 
-	// Network.Nodes modifies its receiver. The caller may share the network with other goroutines, so open a copy.
+	// Network.Nodes modifies its receiver, which the caller may share with other goroutines. So call it on a copy.
 	reloaded, err := network.Reload()
 	if err != nil {
 		return t, err
@@ -102,7 +102,7 @@ func askAllForMessage(ctx context.Context, network *cluster.Network, query strin
 		return replies, dead
 	}
 
-	// A node that lacks the text may hold the message with a changed text, which only the ID finds.
+	// A node that has not found the text may still hold the message, with a changed text. So ask it again, by ID.
 	replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
 		if lacks(r, message) {
 			r.value, r.err = askByID(ctx, network, r.node, message.ID, intern)
@@ -234,8 +234,8 @@ func restoreCausality(living []Node) {
 		for _, node := range living {
 			for i, a := range node.Arrivals {
 				earliest := time.Duration(0)
-				// The sender's delivery caused this arrival only if its path is shorter. Otherwise the sender was
-				// restarted, and got the message again by another path.
+				// Normally the sender's delivery caused this arrival, and so has a shorter path than the arrival. If it
+				// does not, the sender was restarted and got the message again by another path.
 				sender := a.Path.Before()
 				if cause := deliveryAt[sender]; cause != nil && cause.Path.Len() < a.Path.Len() {
 					earliest = cause.At
@@ -327,7 +327,7 @@ func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	}
 
 	number := fmt.Sprint(len(found))
-	if len(found) >= wire.MaxTraced { // a node reports no more messages than that
+	if len(found) >= wire.MaxTraced { // a node reports at most MaxTraced messages
 		number += " or more"
 	}
 	err := fmt.Errorf("%s messages have the text %q", number, text.Excerpt(messageText, 80))

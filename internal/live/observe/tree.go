@@ -18,8 +18,8 @@ import (
 // branch is a node in the tree of deliveries. Its children are the nodes that got the message from it.
 type branch struct {
 	node int
-	// delivery is nil if the node relayed a copy that came by this path, but reports a delivery by another path or
-	// no delivery at all.
+	// delivery is the node's first copy of the message. It is nil if the branch exists only because the node lies on
+	// the path of another node's delivery. The node itself then reports a delivery by a different path, or none.
 	delivery *Copy
 	children []*branch
 
@@ -116,7 +116,7 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 	out := bufio.NewWriter(w)
 	labels := text.Page{Label: t.names.Label}
 	written := make(map[int]bool, t.Nodes)
-	// writeNode declares a node, unless that has been done. Each of the further attributes begins with a comma.
+	// writeNode declares a node, unless it is declared already. attributes is "" or begins with a comma.
 	writeNode := func(id int, attributes string) {
 		if written[id] {
 			return

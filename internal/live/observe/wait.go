@@ -120,8 +120,8 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 
 // adaptTimeout adapts the default timeout to the protocol of a network; see WaitOptions.Patient.
 func (w *Waiter) adaptTimeout(rec record.Network) {
-	// A node that missed the message may have to wait a whole interval for its repair. The timeout already allows
-	// for that if it spans at least two intervals.
+	// A node that missed the message may have to wait a whole interval for its repair. So add one interval, unless the
+	// timeout already spans at least two intervals.
 	if interval := rec.RepairInterval(); interval > w.Timeout/2 {
 		w.Timeout += interval
 	}
@@ -289,7 +289,7 @@ func (w *Waiter) findPathsLater(ctx context.Context, found chan<- paths) {
 func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	if slices.Contains(p.dead, origin) {
 		// The search for paths starts at the known holders. The peers of a dead origin may hold the message without
-		// having replied yet, so the search could miss paths.
+		// having replied yet. They would then be missing from the holders, and the search could miss paths.
 		return
 	}
 
@@ -336,7 +336,7 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 	wanted wire.AwaitRequest) (time.Duration, error) {
 	const maxWait = 10 * time.Minute // the longest wait that a node accepts
 	deadline, _ := ctx.Deadline()
-	lastNS := max(wanted.TimeNS, wanted.ToNS) // a request sets only one of the two
+	lastNS := max(wanted.TimeNS, wanted.ToNS) // the time of a single message, or the end of a span; the other is 0
 	accepted := w.clocks.Convert(wanted.Origin, lastNS)
 
 	for {

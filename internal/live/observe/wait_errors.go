@@ -73,8 +73,8 @@ func faultsHint(faults []record.Fault, isCause func(record.Fault) bool) string {
 	return strings.Join(lines, "\n")
 }
 
-// missedHint says what happens to messages that did not reach enough nodes in time. several says that the wait was
-// for more than one message.
+// missedHint says what happens to messages that did not reach enough nodes in time. several is true if the wait was for
+// a number of messages, and false if it was for one particular message.
 func missedHint(protocol gossip.ProtocolInfo, several bool) string {
 	mayDieOut := protocol.Name != "" && !protocol.Reliable
 	switch {

@@ -286,8 +286,9 @@ func (w *watcher) convert(e wire.Event) Event {
 	return converted
 }
 
-// send queues an event, unless the watch has ended. The end of the watch closes all connections, and follow would
-// report each of them as the exit of a node. So ctx is checked before the select, which might pick either case.
+// send queues an event, unless the watch has ended. The end of the watch closes all connections, and follow takes each
+// closed connection for the exit of a node. These false events must be dropped. The select alone would not ensure
+// that, because it picks at random if both cases are ready.
 func (w *watcher) send(ctx context.Context, e Event) {
 	if ctx.Err() != nil {
 		return

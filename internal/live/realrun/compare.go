@@ -48,7 +48,8 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	cfg := p.Config
 	cfg.Network = c.Links // includes the latency that was just chosen
 	if c.Protocol.DependsOnWarmup() {
-		// The simulated network must be as young as the real one: no warm-up, and the same age at the crash.
+		// The membership's statistics depend on how long it has run. So the simulated runs get no warm-up, and their
+		// nodes crash when the network is as old as the real one was at its crash.
 		cfg.Settle = new(time.Duration)
 		c.crashWarmup = &real.ageAtCrash
 	}
@@ -101,7 +102,8 @@ func (c *Comparison) realSide() (*processes, error) {
 func (c *Comparison) chooseLatency(roundTrips []time.Duration) (measured time.Duration) {
 	switch {
 	case c.Links.Table != nil:
-		c.latencyFrom = "where the table has no time" // the latency is only the fallback of the table
+		// Links.Latency then applies only to the pairs of nodes that the table lacks.
+		c.latencyFrom = "where the table has no time"
 	case c.Links.Latency != (link.Latency{}):
 		c.latencyFrom = "--latency, on both sides"
 	default:
@@ -130,8 +132,8 @@ func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
 // report has no metrics.
 func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
-	// The search for a median has converged when the nodes agree, even if their value is not exact. The run then
-	// ends before its timeout.
+	// A search for a median counts as converged when the nodes agree, even on an inexact value. Agreement ends the
+	// run, so the nodes have agreed unless the run has expired.
 	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != trace.Expired
 	worst, _ := real.Value("relative_error") // 0 unless the protocol aggregates
 	if worst > meanTolerance && !hasAgreed {
@@ -205,8 +207,8 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][
 	return all, nil
 }
 
-// addDetection adds the metrics of failure detection to r. They come from a second simulated run, without messages.
-// In that run, the same nodes crash that were killed in the real network after its messages had spread.
+// addDetection adds the metrics of failure detection to r. The real network measured them by killing some nodes after
+// its messages had spread. The simulator crashes the same nodes in a second run, which has no messages.
 func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) error {
 	cfg.Faults = crashToDetect(cfg)
 	if cfg.Faults == nil {

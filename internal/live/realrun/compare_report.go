@@ -122,8 +122,8 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 	return r
 }
 
-// compareWithRange sets the mean and the range of the simulated runs, whose values are ascending. If the real value
-// is in that range, the verdict becomes inside.
+// compareWithRange sets the mean and the range of the simulated runs. If the real value is in that range, it sets the
+// verdict to inside. runs holds the value of each run, ascending.
 func (m *comparedMetric) compareWithRange(runs []float64) {
 	if len(runs) == 0 {
 		return
@@ -137,8 +137,8 @@ func (m *comparedMetric) compareWithRange(runs []float64) {
 	}
 }
 
-// compareExactly sets the verdict equal or different if the metric is deterministic. That is the case if it has the
-// same value in all simulated runs, with the usual and with irregular latencies.
+// compareExactly sets the verdict to equal or different if the metric is deterministic. A metric is deterministic if
+// it has the same value in all simulated runs, both with the usual and with irregular latencies.
 func (m *comparedMetric) compareExactly(runs []float64) {
 	isInAllRuns := len(runs) == 2*simulatedRuns // with both kinds of latencies
 	if !isInAllRuns || !report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {

@@ -79,7 +79,7 @@ type messageSpread struct {
 }
 
 // addSingleRun simulates one run, and fills the deprecated fields of a report that is otherwise complete.
-// If the latency was measured, the run uses it as a constant latency; measured is 0 if the user gave the latency.
+// measured is the measured latency, which the run uses as a constant latency. It is 0 if the user gave the latency.
 func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcome, measured time.Duration) error {
 	if measured > 0 {
 		cfg.Network.Latency = link.Constant(measured)
@@ -90,7 +90,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		return err
 	}
 
-	// Of all latencies, only a constant one has a text that parses as a duration.
+	// The text of a latency parses as a duration only if the latency is constant.
 	if constant, err := time.ParseDuration(cfg.Network.Latency.String()); err == nil {
 		r.LatencyMS = new(text.Milliseconds(constant))
 	}
@@ -107,8 +107,8 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 
 	switch info := cfg.Protocol.Info(); {
 	case info.Aggregates():
-		r.Must = []countCheck{} // the median that the nodes agree on depends on chance
-		if info.Statistic != gossip.Median {
+		r.Must = []countCheck{}
+		if info.Statistic != gossip.Median { // a median is not checked, because the agreed value depends on chance
 			r.Must = append(r.Must, checkEstimates(real, simulated))
 		}
 		r.May = []figurePair{pairOf("time to converge", "ms", real, simulated, timeToConverge)}
@@ -116,7 +116,13 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		r.Must = r.checkCounts(real, simulated)
 		r.May = spreadFigures(real, simulated)
 	}
-	r.Equal = !slices.ContainsFunc(r.Must, func(c countCheck) bool { return !c.Equal })
+
+	r.Equal = true
+	for _, check := range r.Must {
+		if !check.Equal {
+			r.Equal = false
+		}
+	}
 	return nil
 }
 
@@ -176,6 +182,7 @@ func spreadOf(m observe.Traced) messageSpread {
 // checkCounts checks the counts that the protocol guarantees. It leaves out each count that depends on chance, for
 // example because of loss or a membership.
 func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
+	// Only a deterministic metric gets the verdict equal or different; see compareExactly.
 	isDeterministic := func(metric string) bool {
 		return slices.ContainsFunc(r.Metrics, func(m comparedMetric) bool {
 			return m.Name == metric && (m.Verdict == equal || m.Verdict == different)

@@ -14,7 +14,7 @@ import (
 )
 
 // PublishedAt is a key in experiment.Run.Measured. Its value is the time in seconds from the start of the faults to
-// the first publication. Delivery times count from that publication. In the simulator the value is 0.
+// the first publication. Delivery times count from that publication. In the simulator, the two moments coincide.
 const PublishedAt = "published_at"
 
 // Prepare changes an experiment so that its runs take place in real processes, one after the other. runsGiven says
@@ -95,7 +95,7 @@ func (p *processes) subscriptions() map[int][]string {
 func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
 	messages []observe.Traced, err error) {
 	Prepare(d, false, o)
-	// Keep the other settings of Prepare, but replace its function for a run with one that keeps the traces.
+	// Replace the d.Make that Prepare has set with a function that keeps the configuration and the traces.
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 		real, err := newProcesses(cfg, o).run(ctx)
 		made = cfg

@@ -11,7 +11,7 @@ import (
 	"gossip/internal/sim"
 )
 
-// comparedCycles is the number of cycles for which both sides of a comparison learn.
+// comparedCycles is the number of cycles for which the simulated and the real nodes learn when they are compared.
 const comparedCycles = 10
 
 // learn applies the faults, and asks the nodes for their test errors after each cycle until the run ends.
@@ -33,7 +33,8 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 	curve := sim.NewLearningCurve(p.Dataset())
 	cycles := int(length / interval)
 	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ { // curve.Finish measures the last cycle
-		// A paused node delays the replies. A cycle that has ended meanwhile is skipped instead of measured late.
+		// testErrors can take longer than a cycle, because it waits for paused nodes. A cycle that has ended during
+		// that wait is skipped instead of measured late.
 		cycleEnd := start.Add(time.Duration(cycle) * interval)
 		if delay := time.Until(cycleEnd); delay > 0 && sim.IsMeasuredCycle(cycle) {
 			wait.Sleep(ctx, delay)

@@ -114,7 +114,7 @@ func (l *memberLog) addFault(f record.Fault) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
-	// The nodes restart if the fault is a restart, or if it is a crash that has ended.
+	// The nodes crash when a fault of the kind Down begins. In all other cases they restart.
 	crashes := f.Kind == fault.Down && !f.Over
 	change := fault.Change{At: time.Since(l.start), Kind: fault.Up}
 	if crashes {
@@ -136,11 +136,15 @@ func (l *memberLog) allKnow(observers []int) bool {
 	defer l.mu.Unlock()
 
 	for member, isDown := range l.down {
-		isUnaware := func(id int) bool {
-			return !l.down[id] && !l.seenAsGone[observation{observer: id, member: member}]
+		if !isDown {
+			continue
 		}
-		if isDown && slices.ContainsFunc(observers, isUnaware) {
-			return false
+		for _, id := range observers {
+			isLive := !l.down[id]
+			knows := l.seenAsGone[observation{observer: id, member: member}]
+			if isLive && !knows {
+				return false
+			}
 		}
 	}
 	return true

@@ -62,8 +62,8 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 }
 
 // detectionTimeout returns how long a run waits for crashes to be detected, unless the user has set a limit. As in
-// the simulator, that is 100 periods of the membership, or the longest time that its detector may need if that is
-// longer. It is never longer than the simulator's default limit for a run.
+// the simulator, the run waits for 100 periods of the membership, or longer if the failure detector may need more. The
+// timeout never exceeds the simulator's default limit for a run.
 func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 	const usualPeriods = 100
 	periods := max(usualPeriods, protocol.LongestDetection(nodes))
@@ -99,7 +99,7 @@ func (p *processes) waitUntilAllKnow(ctx context.Context) error {
 		p.timeout = max(p.timeout, detectionTimeout(p.Protocol, len(p.nodes)))
 	}
 
-	// poll resets p.expired, but a run counts as expired if an earlier wait has timed out.
+	// poll overwrites p.expired. If a previous wait of this run has timed out, the run must still count as expired.
 	hadExpired := p.expired
 	allKnow := func() (bool, error) { return p.members.allKnow(observers), nil }
 	if err := p.poll(ctx, allKnow); err != nil {

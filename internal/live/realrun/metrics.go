@@ -64,8 +64,8 @@ func (o *outcome) setChangedTexts() {
 	counts.SetMetrics(&o.Result)
 }
 
-// setAudienceTraffic recomputes the metric "traffic" for the audience alone, that is, for the honest subscribers. It
-// need not subtract the counters from before the run, because no relay is sent before the first message.
+// setAudienceTraffic recomputes the metric "traffic" for the audience alone, that is, for the honest subscribers.
+// Unlike setTraffic, it needs no counts from before the run: they are 0, as no relay is sent before the first message.
 func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	statuses, err := p.audienceStatuses(ctx)
 	relays := int64(0)
@@ -76,7 +76,7 @@ func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	return err
 }
 
-// countRejected sets the metric "rejected". The count of a crashed process is lost.
+// countRejected sets the metric "rejected". The metric misses what a process had rejected before it crashed.
 func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
 	statuses, err := p.audienceStatuses(ctx)
 	rejected := int64(0)
@@ -131,7 +131,7 @@ func (p *processes) sentTraffic(ctx context.Context) (sum wire.Traffic, _ error)
 	return sum, nil
 }
 
-// setTraffic sets the metrics of what n nodes sent between two moments.
+// setTraffic sets the metrics of the traffic of n nodes, from their total counts before and after the run.
 func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
 	relays := after.RelaysSent - before.RelaysSent
 	control := after.ControlSent - before.ControlSent

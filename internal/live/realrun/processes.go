@@ -47,8 +47,8 @@ type processes struct {
 	options NodeOptions
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
-	// isPatient says that the user has set no limit. The timeout then counts from the last time that a node had
-	// messages pending, and it is extended for the detection of crashes.
+	// isPatient says that the user has set no time limit. The timeout then counts from pendingAt. The wait for the
+	// detection of crashes may get a longer timeout; see waitUntilAllKnow.
 	isPatient bool
 	// isComparison says that the run belongs to a Comparison. Each message is then published only when the network is
 	// quiet after the previous one. Afterward the run measures round trips, and crashes nodes; see crashToDetect.
@@ -59,8 +59,8 @@ type processes struct {
 	members *memberLog // nil unless failure detection is being measured
 	running *cluster.Network
 
-	// nodes and key are taken from running, so that they can be read while another goroutine modifies running to
-	// apply faults.
+	// nodes and key are copies from the field running. They can be read while another goroutine applies faults, and
+	// thereby modifies the network.
 	nodes []record.Node
 	key   *keytls.Key // the key of the network; nil without TLS
 
@@ -127,8 +127,7 @@ func (p *processes) startOptions() cluster.StartOptions {
 		Topics:        p.subscriptions(),
 		Data:          p.Dataset(),
 		DataSeed:      p.Seed,
-		// Spare copies are turned off, because they would spread a message after a fault although the protocol has not
-		// sent it.
+		// Spare copies are turned off. After a fault, a spare could spread a message that the protocol has not sent.
 		Node: settings.Node{Signed: p.Signed, Compress: p.Compress, NoSpares: true},
 	}
 }
@@ -253,7 +252,10 @@ func (p *processes) connect(ctx context.Context) error {
 		c, err := p.running.Dial(ctx, node.ID)
 		if err == nil {
 			p.clients = append(p.clients, c)
-		} else if len(p.Faults) == 0 || ctx.Err() != nil {
+			continue
+		}
+		maySkipNode := len(p.Faults) > 0 && ctx.Err() == nil
+		if !maySkipNode {
 			return err
 		}
 	}
@@ -295,8 +297,11 @@ func (p *processes) poll(ctx context.Context, check func() (done bool, err error
 		p.expired = time.Since(start) > p.timeout && !isExtended
 
 		done, err := check()
-		if done || err != nil || p.expired {
+		if err != nil {
 			return err
+		}
+		if done || p.expired {
+			return nil
 		}
 	}
 	return ctx.Err()

@@ -40,8 +40,8 @@ func (p *processes) isBusy(s wire.Status) bool {
 // hasShortTimers reports whether the protocol sets timers only in reaction to packets, and for a short time. The
 // network is then not quiet until these timers have fired, as in the simulator.
 func (p *processes) hasShortTimers() bool {
-	_, hasCycles := p.Protocol.Interval()
-	return !hasCycles && !p.Protocol.Info().Waits
+	_, hasInterval := p.Protocol.Interval()
+	return !hasInterval && !p.Protocol.Info().Waits
 }
 
 // isConnecting reports whether a link is down although both nodes answer and nothing separates them.
@@ -53,18 +53,21 @@ func (p *processes) isConnecting(link wire.PeerStatus) bool {
 	return slices.ContainsFunc(p.clients, isOtherEnd)
 }
 
-// waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If delivery is
-// guaranteed, it also waits until all nodes have the given number of messages.
+// waitQuiet waits until nodes send no more relays. Control packets must stop too, unless the protocol has cycles or
+// heartbeats. If delivery is guaranteed, waitQuiet also waits until all nodes have the given number of messages.
 func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	if p.Protocol.GivesUpAfter() > 0 {
-		if err := p.waitRepaired(ctx, messages); err != nil || p.expired {
+		if err := p.waitRepaired(ctx, messages); err != nil {
 			return err
+		}
+		if p.expired {
+			return nil
 		}
 	}
 
 	isLossless := !p.Network.LosesPackets() && len(p.Faults) == 0
-	_, hasCycles := p.Protocol.Interval()
-	isGuaranteed := p.Protocol.Info().Reliable && (isLossless || hasCycles)
+	_, hasInterval := p.Protocol.Interval() // the protocol has cycles or heartbeats
+	isGuaranteed := p.Protocol.Info().Reliable && (isLossless || hasInterval)
 	awaited := 0 // the number of messages that every node must have
 	if isGuaranteed {
 		awaited = messages
@@ -74,7 +77,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	quietSince := time.Now()
 	return p.poll(ctx, func() (bool, error) {
 		askedAt := time.Now() // the quiet period is measured up to here, since the replies may take long
-		now, isSettled, err := p.sumCounters(ctx, awaited)
+		traffic, isSettled, err := p.sumCounters(ctx, awaited)
 		if err == nil && isSettled && awaited < messages { // delivery is not guaranteed
 			isSettled, err = p.hasStoppedSpreading(ctx, messages)
 		}
@@ -83,11 +86,11 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 		}
 
 		// Any activity starts the quiet period again.
-		hasUnreceived := now.RelaysSent > now.RelaysReceived // relays are in flight or lost
-		isRelaying := now.RelaysSent != last.RelaysSent || (isLossless && hasUnreceived)
-		sendsControl := !hasCycles && now.ControlSent != last.ControlSent
+		hasUnreceived := traffic.RelaysSent > traffic.RelaysReceived // relays are in flight or lost
+		isRelaying := traffic.RelaysSent != last.RelaysSent || (isLossless && hasUnreceived)
+		sendsControl := !hasInterval && traffic.ControlSent != last.ControlSent
 		if !isSettled || isRelaying || sendsControl {
-			last = now
+			last = traffic
 			quietSince = time.Now()
 		}
 
@@ -98,12 +101,13 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 
 		// With losses or faults, a packet that seems lost may only be late. So there is a grace period, during which
 		// the wait ends only if no node lacks a message.
-		mayBeLate := !isLossless && (!hasCycles || hasUnreceived)
+		mayBeLate := !isLossless && (!hasInterval || hasUnreceived)
 		gracePeriod := min(maxLateness, p.timeout/4)
 		if mayBeLate && extraQuiet < gracePeriod {
-			_, isSettled, err = p.sumCounters(ctx, messages)
+			_, isComplete, err := p.sumCounters(ctx, messages)
+			return isComplete, err
 		}
-		return isSettled, err
+		return true, nil
 	})
 }
 
@@ -170,9 +174,9 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 		}
 
 		// Some node is busy or lacks a message. The protocol has given up if nothing has happened for long enough.
-		now, isIdle, err := p.sumCounters(ctx, 0)
-		if !isIdle || now.RelaysReceived != relays {
-			relays = now.RelaysReceived
+		traffic, isIdle, err := p.sumCounters(ctx, 0)
+		if !isIdle || traffic.RelaysReceived != relays {
+			relays = traffic.RelaysReceived
 			relayedAt = time.Now()
 		}
 		return time.Since(relayedAt) >= p.Protocol.GivesUpAfter(), err
@@ -181,7 +185,7 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 
 // quietTime returns for how long the nodes must have sent no relay before the network counts as quiet. The time allows
 // for a packet that waits for its batch or is in flight, and for the longest interval between a node's cycles. That
-// interval is left out for a reliable protocol, because waitQuiet then counts the messages.
+// interval is left out for a reliable protocol, because waitQuiet then waits until all nodes have the messages.
 func (p *processes) quietTime() time.Duration {
 	// Assume the worst of the faults that slow down or delay packets.
 	slowdown := 1.0
@@ -199,8 +203,8 @@ func (p *processes) quietTime() time.Duration {
 		quiet += controlBytes * time.Second / time.Duration(rate)
 	}
 
-	_, hasCycles := p.Protocol.Interval()
-	if !hasCycles || p.Protocol.Info().Reliable {
+	_, hasInterval := p.Protocol.Interval()
+	if !hasInterval || p.Protocol.Info().Reliable {
 		return quiet
 	}
 	maxInterval := p.Protocol.MaxInterval()

@@ -16,8 +16,8 @@ import (
 
 // traceAll returns how the messages have spread until now.
 //
-// A paused node is live and keeps its messages, but it cannot report them. So traceAll resumes such nodes,
-// and leaves out everything that arrives from then on.
+// A paused node is live and keeps its messages, but it cannot report them. So traceAll resumes such nodes. The messages
+// can then spread further, so it leaves out all arrivals after the time of the call.
 func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]observe.Traced, error) {
 	end := time.Now()
 	resumed, err := p.resumePaused(ctx)
@@ -25,8 +25,8 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 		return nil, err
 	}
 
-	// The summaries leave out the nodes that were Byzantine at any time, and the nodes outside Config.Among.
-	// CountHonest treats both alike.
+	// The summaries leave out the nodes that were Byzantine at any time, and the nodes outside Config.Among. Both
+	// groups are passed to CountHonest as if they were Byzantine.
 	uncounted := p.Byzantine()
 	for _, node := range p.nodes {
 		if !p.IsAmong(node.ID) {
@@ -78,7 +78,7 @@ func (p *processes) resumePaused(ctx context.Context) (resumed bool, err error) 
 
 // traceOfLost returns the trace of a message whose holders have all crashed.
 func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error) {
-	text, acceptedNS, err := gossip.ParseID(accepted.ID)
+	messageText, acceptedNS, err := gossip.ParseID(accepted.ID)
 	if err != nil {
 		return observe.Traced{}, fmt.Errorf("invalid reply from node %d: %w", accepted.Node, err)
 	}
@@ -91,7 +91,7 @@ func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error)
 	}
 	return observe.Traced{
 		ID:         accepted.ID,
-		Text:       text,
+		Text:       messageText,
 		AcceptedNS: acceptedNS,
 		Living:     live,
 		Summary:    observe.Summarize(accepted.Node, live),
@@ -106,9 +106,9 @@ func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 	for i := range message.Living {
 		node := &message.Living[i]
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
-		if len(node.Arrivals) == 0 {
+		if len(node.Arrivals) == 0 { // the node did not have the message yet
 			node.HoldsChanged, node.GotChanged = false, false
-			node.WithoutPath = 0 // these arrivals have no times, but they came after the delivery, which was too late
+			node.WithoutPath = 0 // it counts duplicates, which came even later than the delivery
 		}
 	}
 	message.Summary = observe.Summarize(message.Origin, message.Living)

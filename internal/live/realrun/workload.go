@@ -54,7 +54,8 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	// The traffic is only known if all nodes report it. The counters of a crashed process are lost, and a paused
 	// process does not reply.
 	hasCrash := slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return c.Kind == fault.Down })
-	if !hasCrash && len(p.clients) == len(p.nodes) {
+	allNodesReply := len(p.clients) == len(p.nodes)
+	if !hasCrash && allNodesReply {
 		real.setTraffic(before, after, p.Graph.Len())
 		if len(p.audience) < len(p.nodes) || p.Among != nil {
 			if err := p.setAudienceTraffic(ctx, &real); err != nil {
@@ -153,7 +154,8 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 }
 
 // aggregate waits until the estimates of all nodes are close to the true result, or until the timeout. The input of
-// each node is its ID, so the mean and the median are the same. For a median, it is also enough that all nodes agree.
+// each node is its ID, so the true mean equals the true median. If the protocol finds a median, the wait also ends when
+// all nodes have the same estimate.
 func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 	mean := float64(len(p.clients)+1) / 2 // the mean of the IDs 1, 2, ...
 	worst := 0.0                          // the largest relative error in the latest poll

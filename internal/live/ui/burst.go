@@ -73,7 +73,7 @@ func (b *burst) add(events []observe.Event) error {
 	return nil
 }
 
-// isSameMessage reports whether two IDs are equal, or differ only in that one has a forged text.
+// isSameMessage reports whether two IDs are equal, or have the same time and at least one forged text.
 func isSameMessage(a, b string) bool {
 	if a == b {
 		return true

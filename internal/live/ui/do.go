@@ -35,7 +35,7 @@ func (o Options) do(r *http.Request) (string, error) {
 func (o Options) runCommand(ctx context.Context, words []string) (string, error) {
 	isFault := words[0] == "fault"
 	if isFault {
-		ctx = context.WithoutCancel(ctx) // the command must outlive the request, because it ends the fault
+		ctx = context.WithoutCancel(ctx) // the command must outlive the request in order to end the fault later
 	}
 
 	command := exec.CommandContext(ctx, o.StateDir.Executable, words...)

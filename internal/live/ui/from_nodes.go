@@ -84,8 +84,8 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 		}
 	}
 
-	// Follow the path of each copy to find when it left its sender. Where a node on the path has no known delivery,
-	// append a copy for that delivery; the loop does not visit the appended copies.
+	// Follow the path of each copy to find when the copy left its sender. If a node on the path has no known delivery,
+	// estimate that delivery, and append it to copies. The loop does not visit the appended copies.
 	slices.SortStableFunc(copies, byEnd)
 	for i, c := range copies {
 		path := c.path.AppendIDs(nil)
@@ -129,7 +129,7 @@ func addChangedTexts(r *recording.Recording, m observe.Traced, message int, acce
 		}
 
 		changedAfter := last
-		if node.GotChanged {
+		if node.GotChanged { // the node replaced nothing: its first copy already had the changed text
 			changedAfter = node.Arrivals[0].At
 		}
 		at := accepted + max(changedAfter.Microseconds(), 0)

@@ -126,8 +126,8 @@ func (f *follower) report(ctx context.Context) {
 	var seenCommands int64
 	nextSurvey := time.Now()
 	for wait.Sleep(ctx, pollInterval) {
-		// After a change, survey before nextSurvey. A paused node slows down each survey, and the pause grows with it.
-		// A suspicion could then begin and end between two surveys.
+		// After a change, do not wait for nextSurvey, which may be far off: a paused node slows down each survey, and
+		// the time between surveys grows with their duration. A suspicion could then begin and end unseen.
 		isOutdated := f.changed.Load() && time.Since(f.surveyedAt) > time.Second/2
 		hasNewCommand := f.commands.Load() != seenCommands
 		start := time.Now()
@@ -167,8 +167,8 @@ func (f *follower) trace(ctx context.Context) {
 		if err != nil {
 			continue // for example, all nodes that had the message have died
 		}
-		// The placeholder of newBurst may find a message that was published after the page was opened, and is still
-		// spreading. Such a message gets a burst of its own.
+		// The empty ID is the placeholder of newBurst, which stands for the latest message. That message may have been
+		// published after the page was opened, and may still be spreading. Skip it then: it gets a burst of its own.
 		isTooNew := m.id == "" && traced.AcceptedNS > f.surveyedAt.UnixNano()
 		if !isTooNew {
 			all = append(all, traced)

@@ -117,7 +117,8 @@ func (l *liveKeys) moveToEnd(name string) *liveKey {
 	}
 
 	if len(k.now) == 0 {
-		// Nodes may hold a value of this key that was never read or was dropped, so all nodes must be read again.
+		// The key is new, or has no known holder. Nodes may still hold it: its values were never read, or were
+		// forgotten when it left l.keys. So all nodes must be read again.
 		clear(l.readVersions)
 	}
 	l.keys = append(l.keys, k)
@@ -238,7 +239,8 @@ func addValueChanges(r *recording.Recording, held recording.HeldValues, events [
 		changed = true
 		r.End = at
 
-		// AddValue takes the first node that has a value for its origin. Only a node that wrote the value is one.
+		// AddValue assumes that the first node to have a value is its origin. Correct that: the origin is the node that
+		// wrote the value.
 		m := &r.Messages[message]
 		isWrite := e.From == 0
 		isNewValue := message == messagesBefore // AddValue has appended a message

@@ -19,7 +19,8 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
-		// r.Groups stays nil if the topology has no groups. Otherwise it also covers the nodes that joined later.
+		// If the topology has groups, every node gets an element: a node that joined later gets NoGroup. If it has no
+		// groups, r.Groups stays nil.
 		if group := rec.Group(node.ID); group != record.NoGroup || r.Groups != nil {
 			r.Groups = append(r.Groups, group)
 		}

@@ -122,14 +122,14 @@ func (o Options) start(r *http.Request) (networkStatus, error) {
 
 // checkNoJournals refuses to replace a durable network that has ended, because that would delete its data.
 func (o Options) checkNoJournals(ctx context.Context) error {
-	networks, err := o.StateDir.Networks(ctx)
+	networks, listErr := o.StateDir.Networks(ctx)
 	wouldLoseData := func(n cluster.Summary) bool { return n.Network == o.Network && n.Durable && n.Alive == 0 }
 	if slices.ContainsFunc(networks, wouldLoseData) {
 		return problem.Usagef("network %q is durable, and starting a new one would delete its data", o.Network).
 			WithHint("resume it with gossip start-network --resume -N " + o.Network +
 				", or choose another name with gossip ui -N NAME")
 	}
-	return err
+	return listErr // usually nil; the refusal above takes precedence over an error
 }
 
 // stop stops the network. It finishes even if the page is closed meanwhile.

@@ -21,7 +21,8 @@ type networkState struct {
 	States []cluster.NodeStatus `json:"states"` // the state of each node, in the order of Recording.IDs
 	Faults []record.Fault       `json:"faults"`
 
-	Computes string `json:"computes"` // mean, median or model; "" if the protocol spreads messages
+	// Computes is what the protocol computes: mean, median or model. It is "" if the protocol spreads messages.
+	Computes string `json:"computes"`
 
 	// StartedMS is when the network was started, in Unix ms. It distinguishes the network from an earlier network
 	// with the same name.
@@ -32,6 +33,7 @@ type networkState struct {
 	Durable    bool     `json:"durable"`
 }
 
+// newNetworkState returns the state of a network. resting is its recording without messages, see restingNetwork.
 func newNetworkState(resting recording.Recording, rec record.Network, nodes []cluster.NodeInfo) networkState {
 	topics := slices.Sorted(maps.Keys(rec.Subscribers()))
 	s := networkState{
@@ -84,7 +86,8 @@ func (l *load) add(node wire.Traffic) {
 func (f *follower) survey(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	// A node that has not answered in time counts as stalled. Nodes then returns an error, but also all nodes.
+	// If a node does not answer in time, Nodes returns an error. It still lists all nodes, with that node as stalled,
+	// so the survey can go on.
 	nodes, err := f.network.Nodes(asking)
 	if len(nodes) == 0 || ctx.Err() != nil {
 		return err
