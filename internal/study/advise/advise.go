@@ -213,7 +213,7 @@ func ruleText(prefer Preference, theory bool) string {
 }
 
 // costs returns the packets, the time and the payload packets of a message, ordered with the most important first.
-// The packets come from a formula if one exists, else from the simulation, and else from a rough estimate.
+// The packets start as a rough estimate. A simulation overrides the estimate, and a formula overrides both.
 func (c *Candidate) costs(prefer Preference) [3]float64 {
 	packets := c.Predicted.totalPackets
 	payload := math.Inf(1) // an unknown cost loses every comparison

@@ -22,7 +22,7 @@ import (
 // Check compares a prediction with simulations.
 type Check struct {
 	Nodes     int        `json:"nodes"`            // the simulated nodes; a large network is scaled down
-	Chosen    int        `json:"chosen,omitempty"` // the candidate's level, or a lower level
+	Chosen    int        `json:"chosen,omitempty"` // the simulated level: Candidate.Chosen, or a lower level
 	Predicted Prediction `json:"predicted"`
 
 	Runs    int `json:"runs"`
@@ -54,8 +54,8 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 		}
 		c.RoundMS = text.Milliseconds(sim.RoundLength(protocol))
 
-		// The checks run in synchronous rounds, which turn off the parameters that would let a node skip rounds.
-		// Turn them off for the real nodes too, so that these behave like the simulated nodes.
+		// Some parameters let a node skip rounds. They are 0 by default in the checks, which run in synchronous rounds.
+		// Set them to 0 for the real nodes too, so that real and simulated nodes behave alike.
 		for _, p := range protocol.Params() {
 			if p.InRounds == param.ZeroByDefault {
 				c.Start = append(c.Start, "--param", p.Name+"=0")
@@ -136,8 +136,8 @@ func (c *Candidate) forSimulation() Candidate {
 	return small
 }
 
-// lowerLevel returns the candidate at the highest level where theory expects frequent failures. It reports false if
-// there is no such level, or if nearly all runs would fail at that level.
+// lowerLevel returns the candidate at the highest level below c.Chosen where theory expects frequent failures. It
+// reports false if there is no such level, or if nearly all runs would fail at that level.
 func (c *Candidate) lowerLevel() (Candidate, bool) {
 	const minReliability, maxReliability = 0.01, 0.9
 	minLevel, _ := c.levels(c.question)

@@ -35,7 +35,7 @@ func (p Prediction) MarshalJSON() ([]byte, error) {
 func (p Prediction) cost() spreadtime.Cost {
 	const (
 		hybridK, hybridPeriod  = 2, 10 // the settings of hybrid in the table in protocols.go
-		minPlumtreeReliability = 0.01  // below this, Plumtree predicts far too long waits, so Relay is used
+		minPlumtreeReliability = 0.01  // below this, net.Plumtree predicts far too long waits; net.Relay is used
 	)
 
 	s := p.setting

@@ -212,8 +212,9 @@ func (q Question) predictHybrid(degree float64) Prediction {
 
 // mongeringPackets returns what rumor mongering with feedback sends until the message has this coverage.
 func (q Question) mongeringPackets(coverage, k float64) *Packets {
-	// On average, a node's pushes arrive once at a peer that lacks the message. They arrive at other peers until k
-	// replies have come back. Each push that arrives gets a reply, which is a control packet.
+	// On average, one push of each node arrives at a peer that lacks the message. The node stops when k replies have
+	// come back from peers that have the message, which takes k/(1-loss) more arrivals. Each push that arrives gets a
+	// reply, which is a control packet.
 	arrivedPerNode := k/(1-q.Loss) + 1
 	arrived := q.living() * coverage * arrivedPerNode
 	return &Packets{Payload: arrived / (1 - q.Loss), Control: arrived}
@@ -233,9 +234,9 @@ func (q Question) predictReconciliation(degree, _ float64) Prediction {
 	return p
 }
 
-// cutOffChance returns the chance that a node is cut off: none of its links connects it with the bulk of the network.
-// A link fails to do so if the message does not pass it, or if the peer behind it is cut off on its further links.
-// Each peer has otherLinks further links, and the message passes one link with passChance.
+// cutOffChance returns the chance that a node is cut off from the bulk of the network, which means that all its links
+// fail. A link fails if the message does not pass it, or if the peer behind it is cut off too. The message passes a
+// link with passChance. Each peer has otherLinks links besides the one to this node.
 func cutOffChance(links, otherLinks, passChance float64) float64 {
 	peerCutOff := leastRoot(func(x float64) float64 { return math.Pow(1-passChance*(1-x), otherLinks) })
 	return math.Pow(1-passChance*(1-peerCutOff), links)
@@ -246,8 +247,8 @@ func cutOffChance(links, otherLinks, passChance float64) float64 {
 // peers have crashed and some stop early.
 func (q Question) residue(degree, k float64) float64 {
 	// A peer with the message makes one successful push on average, and other pushes until its coin stops it.
-	// notPushed is the chance that neither kind of push reaches a given node. pushOdds are the odds that one of the
-	// other pushes reaches that node before the peer stops.
+	// missedBySuccessful is the chance that the successful pushes miss a given node. pushOdds are the odds that one of
+	// the other pushes reaches that node before the peer stops. notPushed is the chance that no push reaches the node.
 	missedBySuccessful := math.Exp(-1 / (degree * q.aliveChance()))
 	pushOdds := k / (q.arrivalChance() * (degree - 1 + q.Loss))
 	notPushed := missedBySuccessful / (1 + pushOdds)

@@ -105,7 +105,7 @@ func (a Advice) addRows(t *text.Table, c Candidate) {
 			label = "  " + text.Thousands(check.Nodes) + " nodes"
 		}
 		if check.Chosen != c.Chosen {
-			peers = "" // if the level is the degree, c.Degree does not apply to this check
+			peers = "" // the check has another level, and the level may be the degree, so c.Degree may not apply
 		}
 
 		addPrediction(label, check.Chosen, check.Predicted)
@@ -192,8 +192,9 @@ func (c Check) time() string {
 // packetsText formats a number of packets, rounded to an integer.
 func packetsText(x float64) string { return text.Thousands(int(x + 0.5)) }
 
-// chanceText formats a chance with 5 decimals, without trailing zeros. A chance just below 1 gets more decimals, so
-// that it can be told from 1: one more than it needs not to round to 1, but at most 10.
+// chanceText formats a chance with 5 decimals, without trailing zeros. A chance just below 1 gets up to 10 decimals, so
+// that it can be told from 1. It gets one decimal more than the fewest that do not round to 1. For example,
+// 0.99999734 becomes 0.9999973.
 func chanceText(x float64) string {
 	roundsToOne := func(decimals int) bool {
 		return strings.HasPrefix(strconv.FormatFloat(x, 'f', decimals, 64), "1")

@@ -92,14 +92,17 @@ func floodingMemory(s *scenario.Setup, n, edges float64) float64 {
 	return n*messages*memoryPerDelivery + inFlight
 }
 
-// hasCycles reports whether the nodes of a protocol act at intervals, in cycles or in heartbeats.
+// hasCycles reports whether a protocol spreads messages in cycles, instead of forwarding them when they arrive.
 func hasCycles(p *gossip.Protocol) bool {
-	_, ok := p.Interval()
-	return ok
+	_, hasInterval := p.Interval()
+	return hasInterval && p.Info().Periodic
 }
 
 // hasHeartbeats reports whether a protocol forwards messages when they arrive, and also acts at intervals.
-func hasHeartbeats(p *gossip.Protocol) bool { return hasCycles(p) && !p.Info().Periodic }
+func hasHeartbeats(p *gossip.Protocol) bool {
+	_, hasInterval := p.Interval()
+	return hasInterval && !p.Info().Periodic
+}
 
 // topicLists returns how many lists of topics are sent at the start. With a protocol that has heartbeats, each
 // subscriber sends a list to each peer.
@@ -145,8 +148,8 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 }
 
 // estimateDigests returns the time that sending digests adds to a run. It applies only to a protocol that gives up on
-// a message after some time. Its nodes send a digest in each cycle: between the messages, and after the last fault
-// until they have given up.
+// a message after some time. The nodes of such a protocol send a digest in each cycle. They do so until the last
+// message is published. If there are faults, they go on for GivesUpAfter beyond the last message or fault.
 func estimateDigests(s *scenario.Setup) time.Duration {
 	const (
 		timePerCycle = 2 * time.Microsecond
@@ -206,14 +209,14 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	memory := n * (memoryPerMember + newsPerNode*memoryPerNews)
 
 	// Add the costs that grow with the number of pairs of nodes.
-	pairBytes, pairTime := s.Protocol.PairCost(s.Links.LongestLatency())
+	pairBytes, pairTimePerPeriod := s.Protocol.PairCost(s.Links.LongestLatency())
 	memory += n * n * pairBytes
 	if hasFullView && pairBytes == 0 { // as in SWIM: a pair costs memory only once loss has caused a suspicion
 		suspectedFraction := min(periods*failedProbes(s.Links.Loss), 1)
 		memory += n * n * suspectedFraction * memoryPerSuspect
 	}
 	periodsWithSettling := periods + float64(s.Protocol.SettlePeriods())
-	runTime += n * n * periodsWithSettling * float64(pairTime)
+	runTime += n * n * periodsWithSettling * float64(pairTimePerPeriod)
 	return int64(min(memory, maxAddedEstimate)), time.Duration(min(runTime, maxAddedEstimate))
 }
 
@@ -225,7 +228,8 @@ func nodesHitByFaults(s *scenario.Setup) float64 {
 
 	hit := 0.0
 	for _, change := range timeline {
-		endsLose := change.Kind == fault.RuleEnd && change.Others != nil // no other rule has Others
+		// A RuleEnd ends a Slow, a Lag or a Lose. Of these three, only a Lose has Others.
+		endsLose := change.Kind == fault.RuleEnd && change.Others != nil
 		if endsLose {
 			continue
 		}
@@ -251,8 +255,9 @@ func failedProbes(loss float64) float64 {
 // RunTime returns the estimated time of the longest run.
 func (d *Design) RunTime() time.Duration { return d.runTime }
 
-// PairTime returns RunTime if the time of some run grows with the square of the number of nodes, and 0 otherwise. The
-// time grows that way if the nodes keep exchanging their full member lists.
+// PairTime returns the whole RunTime if the time of some run grows with the number of pairs of nodes, and 0 otherwise.
+// The time grows that way if the nodes keep exchanging their full member lists. Unlike MembershipSetup.PairTime, the
+// result is not a time per pair.
 func (d *Design) PairTime() time.Duration {
 	for _, point := range d.Points {
 		if point.Setup.Protocol.ListExchanges() > 0 {

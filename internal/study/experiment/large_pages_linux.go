@@ -16,8 +16,9 @@ import (
 // million nodes reads memory in random order: with pages of 4 KiB, the processor spends a fifth of the time
 // on translating addresses.
 //
-// The Go runtime has no call for this, but it reuses memory. So we allocate a block, mark it, and free it
-// without touching it. We skip this where the allocation could fail.
+// The Go runtime has no call for this, but it reuses freed memory. So we allocate a block, request large pages for it,
+// and free it without touching it. Later allocations then reuse the block. We do nothing if the address space is
+// limited, because allocating the block could fail.
 func useLargePages(size int64) {
 	if size <= 0 || addressSpaceLimited() {
 		return

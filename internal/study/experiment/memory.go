@@ -51,7 +51,7 @@ func (d *Design) Fit(available int64) error {
 	return nil
 }
 
-// memoryHint says how to make a run smaller. A second line says why the topology is not the default, if it is not.
+// memoryHint says how to make a run smaller. If there is a TopologyNote, it follows on a second line.
 func (d *Design) memoryHint() string {
 	ways := []string{"fewer nodes", "a sparser topology", "fewer messages"}
 	for _, flag := range []string{"size", "relays"} {

@@ -18,8 +18,8 @@ import (
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
 // Merge reads the parts in the files at paths, fills the scenario from them, and returns the design with all its runs.
-// It reads no other files. On entry, the scenario may only have flags that choose how results are shown; these override
-// the ones in the parts. The parts may be from an earlier version of the program, but all from the same version.
+// It reads no other files. On entry, s may only have flags that choose how results are shown. These flags override the
+// flags that the parts record. All parts must come from one version of the program, which may be older than this one.
 func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ error) {
 	if given := s.GivenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")

@@ -23,7 +23,7 @@ type Shard struct {
 // ParseShard reads a shard like 3/40.
 func ParseShard(text string) (Shard, error) {
 	left, right, _ := strings.Cut(text, "/")
-	number, _ := strconv.Atoi(left) // invalid text gives a number that is out of bounds
+	number, _ := strconv.Atoi(left) // after an error, valid refuses the number
 	count, _ := strconv.Atoi(right)
 	if s := (Shard{number, count}); s.valid() {
 		return s, nil
@@ -35,7 +35,7 @@ func (s Shard) valid() bool {
 	return 1 <= s.Number && s.Number <= s.Count && s.Count <= scenario.MaxRuns
 }
 
-// indexes lists the runs of the shard. An index counts through the runs of all points: point*d.Runs + number.
+// indexes returns the indexes of the shard's runs. Run r of point p has the index p*d.Runs + r.
 func (s Shard) indexes(d *Design) (list []int) {
 	for i := s.Number - 1; i < len(d.Points)*d.Runs; i += s.Count {
 		list = append(list, i)

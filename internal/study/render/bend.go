@@ -2,8 +2,8 @@ package render
 
 import "math"
 
-// maxBentEdges limits the edges that are bent around nodes. If more edges need a bend, none is bent: nobody follows
-// a single line in such a dense picture, and curves are only noise.
+// maxBentEdges limits the edges that are bent around nodes. If more edges need a bend, none is bent: the picture is
+// then too dense to follow individual lines, and curves would only add noise.
 const maxBentEdges = 600
 
 // An edge passes under a node if it comes closer to the node's center than a multiple of the radius, the clearance.

@@ -12,8 +12,8 @@ const (
 	margin         = 28.0 // the space around the picture
 	maxCanvasWidth = 1600
 
-	// The radius of a node is the least of three bounds. The mean spacing is the side of the square that each node
-	// would have to itself.
+	// The radius of a node is the least of the three bounds below. The mean spacing is the side of one square if the
+	// canvas is divided into as many squares as there are nodes.
 	maxRadius    = 19.0
 	nodeShare    = 0.36 // a fraction of the smallest distance between two nodes; it keeps circles apart
 	spacingShare = 0.17 // a fraction of the mean spacing; it keeps edges visible
@@ -175,7 +175,7 @@ func (s *scene) subtitleSize() float64 { return 0.7 * s.titleSize }
 // wrappedHeadings caches the result of scene.headings.
 type wrappedHeadings struct {
 	title, subtitle paragraph
-	source          string // the subtitle before wrapping; the cache is stale if the scene has another
+	source          string // the subtitle before wrapping; the cache is stale if scene.subtitle differs
 }
 
 // headings returns the title and the subtitle, wrapped to the width of the canvas.

@@ -72,8 +72,8 @@ const (
 	// maxSeries limits the curves of a chart. There are twelve colors, and each is used at most twice.
 	maxSeries = 24
 
-	// maxFinite is the largest value that counts as finite, and nearlyZero the largest that counts as 0. So
-	// differences and ratios of two values cannot overflow.
+	// maxFinite is the largest value that counts as finite, and nearlyZero is the largest value that counts as 0.
+	// Within these limits, differences and ratios of two values cannot overflow.
 	maxFinite  = 1e100
 	nearlyZero = 1 / maxFinite
 )

@@ -68,8 +68,8 @@ func (c Chart) plotHeightAt(share float64) float64 {
 	return max(share*plotHeight, namesHeight)
 }
 
-// fit sizes the plot so that the figure has the chart's Size. The figure is larger if the plot would fall below its
-// minimum size.
+// fit sizes the plot so that the whole figure has the chart's Size. The plot never gets smaller than its minimum size,
+// so the figure can end up larger than Size.
 func fit(c Chart, m textMeasurer) *chartLayout {
 	if !c.isSized() {
 		return measure(c, m, plotWidth, c.plotHeightAt(1))

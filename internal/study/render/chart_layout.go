@@ -133,7 +133,8 @@ func (l *chartLayout) measureWidth() {
 	tickPadding := l.xTickOverhang() + l.margin/2 // the space that the tick labels need to the right of the plot
 	l.figure.width = plotRight + max(l.margin+topGap, tickPadding)
 
-	// The texts and a legend below the plot are as wide as the plot. In a chart with a Size, they need the whole width.
+	// The texts and a legend below the plot are normally as wide as the plot. In a chart with a Size, they extend from
+	// margin to margin.
 	l.textLeft = p.at.x
 	textRight := plotRight
 	if l.chart.isSized() {
@@ -265,7 +266,7 @@ func (l *chartLayout) drawAxes() {
 			}
 		}
 
-		// A logarithmic axis that shows 0 has a break after it: a white gap between two short strokes.
+		// If a logarithmic axis shows 0, a break separates the 0 from the rest: a white gap between two short strokes.
 		if side.showsZero {
 			at := corner.plus(side.along.times(breakPlace))
 			halfBreak := point{side.outward.y, side.outward.x}.times(2.5) // a vector along the axis

@@ -23,7 +23,8 @@ const (
 
 // styleOf returns the style of the curve with the given index. The first eight curves have the hues of the palette,
 // but with a darker yellow, because a yellow line on white is hard to see. The next four have darker hues. Then the
-// colors repeat. There are six shapes of markers, so the markers of every second set of six curves are hollow.
+// colors repeat. The six shapes of markers repeat too: they are filled for six curves, hollow for the next six, and
+// so on.
 func styleOf(index int, markPoints bool) curveStyle {
 	const dark = 2 * paletteSize // the first color group with darkened hues; see Color
 	groups := [curveColors]int{0, 5, 2, 3, 1, 4, 7, dark + 6, dark, dark + 5, dark + 2, dark + 3}
@@ -154,7 +155,7 @@ type legend struct {
 const (
 	sampleWidth = 30.0  // the length of the piece of curve before each name
 	maxBeside   = 190.0 // the largest width of a name in a legend to the right of the plot
-	maxInOneRow = 4     // a legend with more names does not move below the plot just because it fits into one row
+	maxInOneRow = 4     // the most names that go below the plot merely because they fit into one row
 )
 
 // newLegend arranges the names for a plot of the given size. Without names the legend is empty.
@@ -174,8 +175,8 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	}
 	l.columnWidth = sampleWidth + l.sampleGap + widest + l.columnGap
 
-	// The measured widths allow for a wider font. A chart with a Size is meant for print, where no font is substituted,
-	// so its columns can do without that allowance.
+	// Measured widths include an allowance, in case the viewer substitutes a wider font. A chart with a Size is meant
+	// for print, where no font is substituted, so its columns need no allowance.
 	neededWidth := l.columnWidth
 	if c.isSized() {
 		allowance := widest - widest/widerFont

@@ -44,8 +44,8 @@ func (c Chart) panelsHeight(subplot float64) float64 {
 	return height
 }
 
-// bandRows returns the bands that have a row in panel n. A chart with a Size omits the rows if the panel above has
-// the same bands.
+// bandRows returns the bands that have a row in panel n. These are normally all bands of the panel. In a chart with a
+// Size, a panel has no such rows if the panel above it has the same bands.
 func (c Chart) bandRows(n int) []Band {
 	isSame := func(a, b Band) bool { return a.Label == b.Label && slices.Equal(a.Intervals, b.Intervals) }
 	if c.isSized() && n > 0 && slices.EqualFunc(c.Panels[n].Bands, c.Panels[n-1].Bands, isSame) {
@@ -71,7 +71,7 @@ func (l *chartLayout) yScales() (scales []scale) {
 	}
 
 	for i := range c.Panels[0].Plots {
-		// The axis is that of a chart with the series of subplot i from all panels.
+		// To get an axis that fits subplot i of every panel, put the series of all these subplots into one chart.
 		zeroToOne := Series{X: []float64{0, 1}, Y: []float64{0, 1}}
 		together := Chart{Y: c.Y, Series: []Series{zeroToOne}}
 		for _, p := range c.Panels {

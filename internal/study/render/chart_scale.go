@@ -42,9 +42,9 @@ func (s scale) place(v float64) float64 {
 	return first + (1-first)*fraction
 }
 
-// newXScale returns an x axis with about most tick intervals. The axis ends at the ends of the data, or at a tick
+// newXScale returns an x axis with about maxTicks tick intervals. The axis ends at the ends of the data, or at a tick
 // that is very near. If points are marked, the axis gets a margin instead, so that no marker is cut off.
-func newXScale(c Chart, most int) scale {
+func newXScale(c Chart, maxTicks int) scale {
 	x, _ := c.drawnValues()
 	minStep := 1.0
 	if slices.ContainsFunc(x, func(v float64) bool { return v != math.Trunc(v) }) {
@@ -63,7 +63,7 @@ func newXScale(c Chart, most int) scale {
 		low, high = c.X.widened(low, high, 0.04)
 	case !c.X.Log:
 		const near = 0.025 // a fraction of the axis
-		first, last := extendLinear(low, high, most)
+		first, last := extendLinear(low, high, maxTicks)
 		if low-first < near*(high-low) {
 			low = first
 		}
@@ -73,17 +73,17 @@ func newXScale(c Chart, most int) scale {
 	}
 
 	showsZero := len(inRange) < len(x) // only a logarithmic axis leaves values out: its zeros
-	return c.X.scale(low, high, most, minStep, showsZero)
+	return c.X.scale(low, high, maxTicks, minStep, showsZero)
 }
 
-// newYScale returns a y axis with about most tick intervals. The axis ends at ticks, and includes 0 if the data come
-// near to it.
-func newYScale(c Chart, most int) scale {
+// newYScale returns a y axis with about maxTicks tick intervals. The axis ends at ticks, and includes 0 if the data
+// come near to 0.
+func newYScale(c Chart, maxTicks int) scale {
 	if n := len(c.Y.Names); n > 0 { // the names are at 1 to n, with half a step of margin
-		return c.Y.scale(0.5, float64(n)+0.5, most, 0, false)
+		return c.Y.scale(0.5, float64(n)+0.5, maxTicks, 0, false)
 	}
 	if c.Shares && !c.Y.Log {
-		return c.Y.scale(0, 1, most, 0, false)
+		return c.Y.scale(0, 1, maxTicks, 0, false)
 	}
 
 	_, y := c.drawnValues()
@@ -95,11 +95,11 @@ func newYScale(c Chart, most int) scale {
 		if low != 0 && c.marked() { // keep markers and ends of bars off the x axis, where they are hard to see
 			low -= 0.03 * (high - low)
 		}
-		low, high = extendLinear(low, high, most)
+		low, high = extendLinear(low, high, maxTicks)
 	}
 
 	showsZero := len(inRange) < len(y) // only a logarithmic axis leaves values out: its zeros
-	return c.Y.scale(low, high, most, 0, showsZero)
+	return c.Y.scale(low, high, maxTicks, 0, showsZero)
 }
 
 // marked reports whether the chart marks its points, either on request or because no series has more than one.
@@ -180,8 +180,8 @@ func (a Axis) widened(low, high, share float64) (float64, float64) {
 }
 
 // extendLinear moves the ends outward to the next ticks.
-func extendLinear(low, high float64, most int) (float64, float64) {
-	digit, power := niceStep((high - low) / float64(most))
+func extendLinear(low, high float64, maxTicks int) (float64, float64) {
+	digit, power := niceStep((high - low) / float64(maxTicks))
 	step := timesPower(digit, power)
 	first := math.Floor(low/step + stepSlack) // in steps
 	last := math.Ceil(high/step - stepSlack)
@@ -202,11 +202,11 @@ func extendLog(low, high float64) (float64, float64) {
 	return below, above
 }
 
-// scale returns a scale from low to high with about most tick intervals. The other arguments set the fields of the
-// same names.
-func (a Axis) scale(low, high float64, most int, minStep float64, showsZero bool) scale {
+// scale returns a scale from low to high with about maxTicks tick intervals. The arguments minStep and showsZero set
+// the fields of the same names.
+func (a Axis) scale(low, high float64, maxTicks int, minStep float64, showsZero bool) scale {
 	s := scale{axis: a, low: low, high: high, minStep: minStep, showsZero: showsZero}
-	s.setTicks(most)
+	s.setTicks(maxTicks)
 	return s
 }
 
@@ -218,14 +218,14 @@ func (a Axis) labelFactor() float64 {
 	return 1
 }
 
-// setTicks sets the ticks of the axis. The argument most limits the labeled ticks, but may be slightly exceeded.
-func (s *scale) setTicks(most int) {
+// setTicks sets the ticks of the axis. maxTicks limits the labeled ticks, but may be slightly exceeded.
+func (s *scale) setTicks(maxTicks int) {
 	// The ticks are chosen for the numbers in the labels, and then converted back to values.
 	factor := s.axis.labelFactor()
 	if s.axis.Log {
-		s.ticks = logTicks(factor*s.low, factor*s.high, most)
+		s.ticks = logTicks(factor*s.low, factor*s.high, maxTicks)
 	} else {
-		s.ticks = linearTicks(factor*s.low, factor*s.high, most, s.minStep)
+		s.ticks = linearTicks(factor*s.low, factor*s.high, maxTicks, s.minStep)
 	}
 	for k, t := range s.ticks {
 		s.ticks[k].at /= factor
@@ -236,7 +236,7 @@ func (s *scale) setTicks(most int) {
 
 	// Marks and names replace the computed ticks.
 	if s.axis.Marks != nil {
-		s.ticks = s.spacedMarks(most)
+		s.ticks = s.spacedMarks(maxTicks)
 	}
 	if len(s.axis.Names) > 0 {
 		s.ticks = nil
@@ -250,11 +250,12 @@ func (s *scale) setTicks(most int) {
 	}
 }
 
-// spacedMarks returns the marks that lie on the axis, thinned out so that their distance is at least about 1/most of
-// the axis. It keeps the first mark, and drops the marks that are too close to the last mark.
-func (s *scale) spacedMarks(most int) (ticks []tick) {
+// spacedMarks returns the marks that lie on the axis, thinned out so that their distance is at least about 1/maxTicks
+// of the axis. It always keeps the first mark. It drops a later mark that is too close to the previous kept mark, or to
+// the mark at the end of the list.
+func (s *scale) spacedMarks(maxTicks int) (ticks []tick) {
 	marks := slices.DeleteFunc(slices.Clone(s.axis.Marks), func(m Mark) bool { return m.At < s.low || m.At > s.high })
-	isApart := func(from, to float64) bool { return s.place(to)-s.place(from) >= 0.9/float64(most) }
+	isApart := func(from, to float64) bool { return s.place(to)-s.place(from) >= 0.9/float64(maxTicks) }
 
 	last := len(marks) - 1
 	for k, m := range marks {

@@ -43,16 +43,16 @@ const stepSlack = 1e-6
 // neighboring decade.
 const logSlack = 1e-9
 
-// linearTicks returns at most most+1 ticks from low to high, at the multiples of a nice step that is not below
-// minStep.
-func linearTicks(low, high float64, most int, minStep float64) []tick {
-	digit, power := niceStep(max(minStep, (high-low)/float64(most)))
+// linearTicks returns ticks from low to high, at the multiples of a nice step that is not below minStep. There are at
+// most maxSteps steps, and so at most maxSteps+1 ticks.
+func linearTicks(low, high float64, maxSteps int, minStep float64) []tick {
+	digit, power := niceStep(max(minStep, (high-low)/float64(maxSteps)))
 	step := timesPower(digit, power)
 
 	var ticks []tick
 	largest := 0.0
 	first, last := math.Ceil(low/step-stepSlack), high/step+stepSlack // in steps
-	for i := first; i <= last && len(ticks) <= most; i++ {
+	for i := first; i <= last && len(ticks) <= maxSteps; i++ {
 		at := timesPower(i*digit, power)
 		ticks = append(ticks, tick{at: at})
 		largest = max(largest, math.Abs(at))
@@ -127,10 +127,10 @@ func exponentText(n int) string { return strings.Replace(strconv.Itoa(n), "-", m
 // logTicks returns the ticks of a logarithmic axis from low to high. It labels all or some of the powers of ten, and
 // puts minor ticks between them. If the axis has few decades, it also labels 2 and 5 times each power of ten. If it
 // has less than about one decade, the ticks are those of a linear axis.
-func logTicks(low, high float64, most int) []tick {
-	// There are two ways to divide the ticks into labeled and minor ticks: by the digit 1, or by the digits 1, 2 and 5.
-	var decades, betweenDecades []tick
-	var nice, betweenNice []tick
+func logTicks(low, high float64, maxSteps int) []tick {
+	// Divide the ticks into labeled and minor ticks in two ways, and choose one way below.
+	var decades, betweenDecades []tick // labels at 1, 10, 100, ...
+	var nice, betweenNice []tick       // labels at 1, 2, 5, 10, ...
 	first, last := int(math.Floor(math.Log10(low))), int(math.Ceil(math.Log10(high)))
 	for power := first; power <= last; power++ {
 		for digit := 1.0; digit < 10; digit++ {
@@ -153,24 +153,24 @@ func logTicks(low, high float64, most int) []tick {
 		}
 	}
 
-	// The axis should have at least 3 labels, and not many more than most.
+	// The axis should have at least 3 labels, and not many more than maxSteps.
 	switch {
-	case len(decades) >= 3 && len(decades) <= most+1:
+	case len(decades) >= 3 && len(decades) <= maxSteps+1:
 		return append(logLabels(decades), betweenDecades...)
 	case len(decades) >= 3: // too many decades to label all
-		return labelSomeDecades(decades, most)
-	case len(nice) >= 3 && len(nice) <= most+2:
+		return labelSomeDecades(decades, maxSteps)
+	case len(nice) >= 3 && len(nice) <= maxSteps+2:
 		return append(logLabels(nice), betweenNice...)
 	case len(decades) == 2: // too many nice ticks, so two labels must do
 		return append(logLabels(decades), betweenDecades...)
 	}
-	return linearTicks(low, high, most, 0)
+	return linearTicks(low, high, maxSteps, 0)
 }
 
 // labelSomeDecades labels only the decades whose exponent is a multiple of a nice step, such as 2, 5 or 10. The other
 // decades become minor ticks, unless there are too many.
-func labelSomeDecades(decades []tick, most int) []tick {
-	digit, power := niceStep(float64(len(decades)) / float64(most))
+func labelSomeDecades(decades []tick, maxSteps int) []tick {
+	digit, power := niceStep(float64(len(decades)) / float64(maxSteps))
 	step := max(1, int(timesPower(digit, power)))
 
 	var major, minor []tick

@@ -122,8 +122,8 @@ const (
 // share returns the fraction of the line's width that comes before line.at: 0, 0.5 or 1.
 func (a anchor) share() float64 { return float64(a) / 2 }
 
-// cut shortens a text that must stay on one line to the width room, and ends it with an ellipsis. Line breaks and tabs
-// become spaces.
+// cut returns the line with a text that is at most room wide. If it has to shorten the text, it ends the text with an
+// ellipsis. Line breaks and tabs become spaces.
 func (m textMeasurer) cut(l line, room float64) line {
 	const most = 400 // no line has room for more letters
 	l.text = strings.Join(strings.Fields(l.text), " ")
@@ -154,7 +154,7 @@ func (m textMeasurer) label(text string, l line) []line {
 	}
 
 	// The base ends and the exponent starts at the same x, so that they stay together in any font. Move l.at from the
-	// anchor of the whole label to that x. Dividing by widerFont takes back the allowance that m.width adds.
+	// anchor of the whole label to that x. m.width overestimates widths by the factor widerFont, so divide by it.
 	above := line{text: exponent, size: raisedSize * l.size, color: l.color}
 	baseWidth := m.width(l)
 	totalWidth := baseWidth + m.width(above)

@@ -45,7 +45,8 @@ func placeColumns(in input) []point {
 	return points
 }
 
-// arched places more columns than rows. It stretches the columns toward the middle, so that each row is a parabola.
+// arched places the nodes if there are more columns than rows. The closer a column is to the middle, the more it is
+// stretched upward, so that each row is a parabola.
 func arched(in input, all [][]int, rows int) []point {
 	points := make([]point, in.graph.Len())
 	last := float64(len(all) - 1)

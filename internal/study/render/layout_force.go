@@ -72,9 +72,9 @@ func alignToX(points []point) {
 }
 
 const (
-	// separation is the least distance that separate leaves between two points. It is relative to the mean spacing or
-	// to the edge length, whichever is less. The mean spacing is the side of the square that each node would have to
-	// itself.
+	// separation is the least distance that separate leaves between two points, as a fraction of the mean spacing or of
+	// the edge length, whichever is less. To get the mean spacing, divide the area into one square per node, and take
+	// the side of a square.
 	separation = 0.55
 
 	// separateRounds bounds the loop in separate, which normally ends much earlier.

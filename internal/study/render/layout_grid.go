@@ -25,8 +25,8 @@ func placeGrid(in input) []point {
 // the node with index i, and width is the number of cells in a row. An edge is explained if it joins neighboring cells,
 // and explained counts these edges.
 //
-// The cells follow the node IDs, or the node indexes if that explains more edges. IDs are right if the network has lost
-// nodes, and indexes are right if the IDs had gaps before the grid was made.
+// lattice tries two numberings, by node ID and by node index, and takes the one that explains more edges. IDs are right
+// if the network has lost nodes, and indexes are right if the IDs had gaps before the grid was made.
 func lattice(in input) (number func(i int) int, width, explained int) {
 	byID := func(i int) int { return in.graph.ID(i) - 1 }
 	byIndex := func(i int) int { return i }
@@ -39,7 +39,8 @@ func lattice(in input) (number func(i int) int, width, explained int) {
 }
 
 // rowWidth returns the width of a row for a numbering, and the number of edges that then join neighbors on the grid.
-// Edges within a row join numbers that differ by 1. The width is the most common other difference.
+// Edges within a row join numbers that differ by 1, and edges within a column join numbers that differ by the width. So
+// the width is taken to be the most common difference other than 1.
 func rowWidth(in input, number func(i int) int) (width, explained int) {
 	g := in.graph
 	count := make(map[int]int) // the number of edges, by the difference between the numbers of their ends

@@ -133,8 +133,9 @@ func areaBeside(n node, angle float64, halfSize point) (area rectangle, center p
 	down, right := math.Sincos(angle)
 	contact := n.at.plus(point{right, down}.times(n.radius + 2))
 
-	// Shift the rectangle outward, so that contact lies on its border. outward returns the shift along one axis, from
-	// -1 to 1 half sizes. In every direction, right or down is at least 0.5 in size, so one shift is always complete.
+	// Shift the center away from contact, so that contact lies on the border of the rectangle. outward returns the
+	// shift along one axis in half sizes, from -1 to 1. At any angle, |right| or |down| is at least 0.5, so the shift
+	// along at least one axis is a full half size.
 	outward := func(x float64) float64 { return max(-1, min(1, 2*x)) }
 	center = contact.plus(point{outward(right) * halfSize.x, outward(down) * halfSize.y})
 	return rectangle{center.minus(halfSize), center.plus(halfSize)}, center

@@ -43,8 +43,8 @@ func (p pdfPage) describe(name, summary string) {
 	p.SetCatalogSort(true) // otherwise fonts come in the random order of a map
 }
 
-// utf16 encodes the title and the subject. fpdf could do it, but it reads past the end of text that is not
-// UTF-8, and garbles characters of four bytes.
+// utf16 encodes a title or a subject as UTF-16. fpdf has its own encoder, but that encoder reads past the end of
+// invalid UTF-8, and garbles characters of four bytes.
 func (p pdfPage) utf16(text string) string {
 	encoded, err := unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewEncoder().String(text)
 	p.SetError(err)

@@ -45,7 +45,8 @@ func newPointGrid(points []point, cell float64) *pointGrid {
 	low, high := bounds(points)
 	size := high.minus(low)
 
-	// The area limits the cells of most pictures. Points along a line have no area, so the longer side is a limit too.
+	// Find the smallest side of a cell that gives about maxCells cells. Usually the area of the picture decides. For
+	// points along a line the area is 0, so the longer side of the picture decides.
 	maxCells := 4*float64(len(points)) + 16
 	minCellForArea := math.Sqrt(size.x * size.y / maxCells)
 	minCellForSide := max(size.x, size.y) / maxCells

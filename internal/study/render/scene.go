@@ -135,7 +135,7 @@ func sample(g *topology.Graph, seed uint64) []edge {
 	return edges
 }
 
-// describe sets the subtitle and the summary. The summary and the default subtitle say if edges were left out.
+// describe sets the subtitle and the summary. If edges were left out, the summary and the default subtitle mention it.
 func (s *scene) describe(in input, l layout) {
 	g := in.graph
 	counts := text.Amount(g.Len(), "node") + ", " + text.Amount(g.EdgeCount(), "edge")

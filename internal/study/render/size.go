@@ -98,7 +98,7 @@ func (s Size) inUnits() (width, height float64) {
 	return width, height
 }
 
-// resize converts a chart from units of the layout to points. It warns if the chart is larger than it should be.
+// resize converts a chart from units of the layout to points. It warns if the result is larger than size.
 func (f *figure) resize(size Size) {
 	scale := size.scale()
 	f.width *= scale

@@ -31,13 +31,14 @@ func newDistanceTerm(i, j int, d int32, nodes float64, fixed bool) distanceTerm 
 }
 
 const (
-	// Every pair of nodes gets a term if there are at most exactTerms pairs, and measuring them takes at
+	// Every pair of nodes gets a term if there are at most exactTerms pairs, and measuring their distances takes at
 	// most exactSteps steps along edges. Otherwise each node is paired only with its neighbors and with a few
 	// pivots: nodes that stand for all nodes near them.
 	exactTerms = 600_000
 	exactSteps = 60_000_000
 
-	// The same bounds for the model with pivots, and the bounds of the number of pivots.
+	// sparseTerms and sparseSteps limit the terms and the steps for the pivots, and so decide the number of pivots.
+	// That number always stays between minPivots and maxPivots.
 	sparseTerms = 1_500_000
 	sparseSteps = 60_000_000
 	minPivots   = 8
@@ -171,7 +172,7 @@ func minimizeStress(points []point, all []distanceTerm, rng *rand.Rand) {
 				dx, length = 1e-9, 1e-9
 			}
 
-			// Each point makes up for half of the excess length, as a fraction of the vector (dx, dy).
+			// Each point makes up for half of the excess length. pull is that move as a fraction of (dx, dy).
 			strength := min(1, step*float64(t.weight))
 			excess := length - float64(t.d)
 			pull := strength * excess / (2 * length)

@@ -22,8 +22,9 @@ func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 	used := 0.0 // the width of current
 	endLine := func() {
 		if current.Len() > 0 {
-			l.text = current.String()
-			lines = append(lines, l)
+			wrapped := l // keeps the style
+			wrapped.text = current.String()
+			lines = append(lines, wrapped)
 		}
 		current.Reset()
 		used = 0
@@ -38,8 +39,8 @@ func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 				word = " " + word
 			}
 
-			// The word fits by now, unless it is wider than a whole line. A character without width, such as an
-			// accent, stays with the character before it.
+			// Add the word character by character, to break it if it is wider than a whole line. A character without
+			// width, such as an accent, stays with the character before it.
 			for _, r := range word {
 				width := widthOf(string(r))
 				if width > 0 && used+width > maxWidth {

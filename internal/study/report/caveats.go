@@ -71,7 +71,7 @@ func (r *Report) notedMetrics() []string {
 }
 
 // runLengthNotes returns a note if the runs have faults, and the shown metrics include the mean cost of the membership.
-// That mean then depends on the length of a run, unlike the corresponding member_idle_ metric.
+// With faults, that mean depends on the length of a run. The corresponding member_idle_ metric does not.
 func (r *Report) runLengthNotes(shown []string) []string {
 	var means, idle []string
 	for _, quantity := range []string{"load", "bytes", "bandwidth"} {
@@ -94,7 +94,8 @@ func (r *Report) noFalsePositiveNotes() []string {
 	var hours []float64 // for each point without a false positive, the node-hours of all its runs
 	for _, p := range r.Points {
 		if alarms := p.Metrics["false_alarms"]; alarms != nil && alarms.Max > 0 {
-			continue // a point with alarms gets no note, even if they are from the warm-up and not false positives
+			// The point gets no note. Alarms that began in the settle time can occur without a false positive.
+			continue
 		}
 		falsePositives := p.Metrics["false_positives"]
 		nodeHours := p.Metrics["node_hours"]
@@ -163,7 +164,8 @@ func twoGroupsNote(p Summary) string {
 		}
 	}
 
-	// Look for a gap in the sorted values. If it is below coverage[i], the lower group has i runs.
+	// Look for a gap in the sorted values. If the gap lies between coverage[i-1] and coverage[i], the lower group has i
+	// runs.
 	slices.Sort(coverage)
 	for i := 1; i < len(coverage); i++ {
 		low, high := coverage[i-1], coverage[i]
@@ -202,8 +204,8 @@ func (r *Report) missedNodesNotes(metrics ...string) []string {
 		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
 }
 
-// originClassNote returns a note if the delivery times fall into groups, because each run has a single origin and draws
-// the upload class of that origin.
+// originClassNote returns a note if the delivery times of the runs fall into groups. That can happen if each run has a
+// single origin, and draws the upload class of that origin at random.
 func originClassNote(p Summary) string {
 	const minRatio = 1.2 // the least ratio between the times of the slowest and the fastest group
 	times := p.timesByOriginUpload()
@@ -304,11 +306,11 @@ func haveSameMetrics(a, b experiment.Run) bool {
 func earlyLastNote(p Summary, shown []string) string {
 	last := p.Metrics["t_last"]
 	for _, name := range []string{"t_avg", "t_50", "t_90", "t_99", "t_100"} {
-		earlier := p.Metrics[name]
-		if last == nil || earlier == nil || !slices.Contains(shown, name) {
+		other := p.Metrics[name]
+		if last == nil || other == nil || !slices.Contains(shown, name) {
 			continue
 		}
-		if lacking := p.RunsWith("t_last") - p.RunsWith(name); lacking > 0 && last.Mean < earlier.Mean {
+		if lacking := p.RunsWith("t_last") - p.RunsWith(name); lacking > 0 && last.Mean < other.Mean {
 			return fmt.Sprintf("t_last is below %s because it includes %s in which the spread stopped too early "+
 				"to have a %s", name, text.Count(lacking, "run"), name)
 		}

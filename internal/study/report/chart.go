@@ -168,12 +168,12 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 		return r.timelineChart(f), nil
 	}
 
-	// The figure is a timeline, but the merged shards have recorded none. The coverage over time can take its place,
-	// if there is a coverage and --chart does not insist on the timeline.
-	lacksTimeline := f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage"))
+	// If the figure is still a timeline here, the merged shards have not all recorded one. The coverage over time then
+	// takes its place, unless --chart insists on the timeline or there is no coverage.
+	needsMissingTimeline := f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage"))
 	isOverTime := f.x == ""
 	switch {
-	case lacksTimeline, isOverTime && r.lacksCurves():
+	case needsMissingTimeline, isOverTime && r.lacksCurves():
 		return render.Chart{}, problem.Usagef("the shards were not made for this chart").
 			WithHint("run them again with the same --plot and --chart")
 	case isOverTime && r.design.AllLearn() && r.Made > 0:

@@ -53,10 +53,13 @@ func prepareCoverageChart(d *experiment.Design) error {
 
 // lacksCurves reports whether some point has a coverage, although none of its runs has recorded the coverage over time.
 func (r *Report) lacksCurves() bool {
-	return slices.ContainsFunc(r.Points, func(p Summary) bool {
-		return p.Metrics["coverage"] != nil &&
-			!slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Curve != nil })
-	})
+	hasCurve := func(run experiment.Run) bool { return run.Curve != nil }
+	for _, p := range r.Points {
+		if p.Metrics["coverage"] != nil && !slices.ContainsFunc(p.Runs, hasCurve) {
+			return true
+		}
+	}
+	return false
 }
 
 // coverageChart plots the fraction of the nodes that have a message against the time since its publication. This is
@@ -71,7 +74,7 @@ func (r *Report) coverageChart(f Figure) render.Chart {
 		X:        r.timeAxis("time"),
 		Y:        newAxis(m.Name, m.Axis, true),
 	}
-	if r.design.Scenario.Chart == CoverageChart {
+	if r.design.Scenario.Chart == CoverageChart { // --chart cdf
 		c.Title = "Distribution of delivery times (CDF)"
 		c.X = r.timeAxis("delivery time")
 		c.Y = newAxis(m.Name, "nodes reached", true)

@@ -38,7 +38,7 @@ func (p Summary) learningCurve() (curve []CyclePoint) {
 // learningChart plots the test error against the cycles. For long runs, the x axis is logarithmic, because most of the
 // progress is made in the first cycles.
 func (r *Report) learningChart(f Figure) render.Chart {
-	const logFrom = 20 // cycles
+	const logFrom = 20 // the x axis is logarithmic if a curve reaches this cycle
 	m := scenario.MetricNamed("test_error")
 	c := render.Chart{
 		Title:    "Test error by cycle",

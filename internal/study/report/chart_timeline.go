@@ -25,8 +25,9 @@ const (
 	maxBands  = 6 // with more faults than this, all faults of one kind share a band
 )
 
-// prefersTimeline reports whether the timeline is the default figure. Without faults and packet loss, the timeline
-// would be empty, so then it is the default only if there are no messages to plot instead.
+// prefersTimeline reports whether the timeline is the default figure. A design that can have a timeline gets it if
+// there are faults or packet loss. Without either, the timeline would be empty, and is chosen only for lack of
+// messages to plot.
 func prefersTimeline(d *experiment.Design) bool {
 	if checkTimeline(d) != nil || sweepsNumber(d) || d.AllLearn() {
 		return false
@@ -54,8 +55,8 @@ func checkTimeline(d *experiment.Design) error {
 	return nil
 }
 
-// hasTimelines reports whether all runs have recorded a timeline. The runs of shards may have been made for another
-// figure.
+// hasTimelines reports whether all runs have recorded a timeline. Runs from merged shards lack it if the shards were
+// run for another figure.
 func (r *Report) hasTimelines() bool {
 	for _, p := range r.Points {
 		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Timeline == nil }) {

@@ -171,8 +171,9 @@ func (r *Report) subtitleWith(faults []string) string {
 	return strings.Join(parts, ", ")
 }
 
-// belongsInSubtitle reports whether the subtitle lists a setting that does not vary. It always lists the number of
-// nodes, the topology and the protocol. It lists other settings if they were given, except switches and --values.
+// belongsInSubtitle reports whether the subtitle lists a setting that does not vary. The subtitle always lists the
+// number of nodes, the topology with its parameters, and the protocol. It lists other settings if they were given,
+// except switches and --values.
 func (r *Report) belongsInSubtitle(s scenario.Setting) bool {
 	isBasic := s.Name == "num_nodes" || s.Name == "topology" || s.Name == "protocol" || s.Owner == "topology"
 	if isBasic || r.design.Scenario.Params.Has(s.Name) {

@@ -12,8 +12,8 @@ import (
 )
 
 // Flaps adds up the false alarms of all runs for each member, and sorts the members by descending count. A member
-// flaps when it is declared dead although it is alive. A member can have two entries if a fault affects it in only
-// some of the runs.
+// flaps when it is declared dead although it is alive. If a fault affects a member in only some of the runs, the member
+// can have two entries: one as affected, and one as healthy.
 func (s *Summary) Flaps() (flaps []sim.Flap) {
 	index := make(map[sim.Flap]int) // the position of each member in flaps; the keys have no Count
 	for _, run := range s.Runs {
@@ -50,7 +50,7 @@ func (r *Report) flapText(p Summary) string {
 	if sentence := r.flapSentence("Affected", affected, len(p.Runs)); sentence != "" {
 		sentences = append(sentences, sentence)
 	}
-	countsAllMembers := r.design.Scenario.Text("among") == ""
+	countsAllMembers := r.design.Scenario.Text("among") == "" // --among would limit the false alarms to some members
 	if sentence := r.flapSentence("Healthy", healthy, len(p.Runs)); sentence != "" {
 		sentences = append(sentences, sentence)
 	} else if countsAllMembers {

@@ -20,8 +20,8 @@ func (r *Report) head() *text.Table {
 	return &t
 }
 
-// addSettingRows adds the rows for the swept settings, the fixed settings, and the parameters that differ between
-// points as a consequence of the sweep.
+// addSettingRows adds the rows for the swept settings, the fixed settings, and the parameters whose values depend on a
+// swept setting.
 func (r *Report) addSettingRows(t *text.Table) {
 	varies := make(map[string]bool)
 	for _, axis := range r.design.Swept {
@@ -112,7 +112,8 @@ func (r *Report) valuesOf(name string) (values []string) {
 }
 
 // isFromPreset reports whether the preset sets the parameter s. ownerName is the name of the protocol, membership or
-// topology that has the parameter, such as gossipsub. A parameter that isGivenForSome accepts does not count.
+// topology that has the parameter, such as gossipsub. If isGivenForSome is true, --param takes precedence, and the
+// result is false.
 func (r *Report) isFromPreset(ownerName string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
 	presetChoosesOwner := preset.Flag(s.Owner) == ownerName // s.Owner, such as "protocol", is also the name of a flag

@@ -68,7 +68,7 @@ func (r *Report) traceHash() string {
 	return trace.CombineHashes(hashes)
 }
 
-// Notes returns the notes that accompany CSV output, which has no place for them.
+// Notes returns the notes for CSV output. They are separate, because CSV has no place for notes.
 func (r *Report) Notes() []string { return r.notes(r.notedMetrics()) }
 
 // TableNotes returns the notes that accompany a LaTeX or Markdown table.

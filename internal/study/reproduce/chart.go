@@ -65,7 +65,7 @@ func (r Row) chartBar() (ratio, low, high float64) {
 
 	theirs := r.firstTarget()
 	ratio = r.Mean / theirs.Value
-	meetsZeroTarget := theirs.Value == 0 && !r.Failed // the division has given no finite ratio
+	meetsZeroTarget := theirs.Value == 0 && !r.Failed // with a target of 0, ratio is infinite or NaN
 	if r.Mean == theirs.Value || meetsZeroTarget {
 		ratio = 1
 	}

@@ -38,9 +38,13 @@ type Table struct {
 
 // series is one sweep of gossip simulate, with the targets of its points.
 type series struct {
-	args    string // the arguments of gossip simulate; * stands for the values of the points
-	inputs  string // further arguments for Table.Command only; they name files that measure gives to the runs itself
-	runs    int    // the number of runs of each point
+	args string // the arguments of gossip simulate; * stands for the values of the points
+
+	// inputs are arguments that name input files, such as " --data FILE". They appear only in Table.Command. The runs
+	// get the content of the files from measure instead.
+	inputs string
+
+	runs    int // the number of runs of each point
 	points  []point
 	measure measure // nil if the metrics of the simulator are sufficient
 
@@ -124,7 +128,7 @@ type Result struct {
 	Seed    uint64  `json:"seed"`
 	Seconds float64 `json:"seconds"`
 
-	// Series and Finished count points, which the output calls series.
+	// The output says "series" for what the code calls a point. So Series and Finished count points.
 	Series   int `json:"series"`          // the number of points
 	Finished int `json:"series_finished"` // the number of finished points; only they have rows
 

@@ -119,7 +119,7 @@ type figure struct {
 
 	// Bounds is the range in which the mean must lie. If it is nil, the standard errors decide the verdict.
 	Bounds *[2]float64 `json:"bounds,omitempty"`
-	// Tolerance describes how far Bounds extends the target, such as "±8%", if the target has its own tolerance.
+	// Tolerance says how far Bounds reaches beyond the target, such as "±8%". It is set only if hasOwnTolerance is.
 	Tolerance string `json:"tolerance,omitempty"`
 
 	// hasOwnTolerance says that the figure was made by the function target. Such a figure has a single target, and
@@ -176,8 +176,8 @@ const (
 const (
 	// MaxDeviation is the largest deviation of a figure that agrees, in standard errors.
 	MaxDeviation = 5
-	// MaxMiss is the largest distance of a mean from the tolerance of its target that is attributed to chance, in
-	// standard errors.
+	// MaxMiss is how many standard errors a mean may lie outside the tolerance of its target and still be attributed to
+	// chance.
 	MaxMiss = 3
 	// FewestRuns is the number of runs that a verdict needs. With fewer, the standard error is too uncertain.
 	FewestRuns = 10
@@ -213,8 +213,8 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	}
 
 	stat := report.StatOf(ours)
-	// An explanation excuses a difference from only one target. With two targets, the mean must still agree with
-	// Independent.
+	// An explanation excuses a difference from only one target. If the figure has both targets, the explanation is for
+	// Paper, and the mean must still agree with Independent.
 	hasBothTargets := f.Paper != nil && f.Independent != nil
 	r := Row{
 		figure:    f,
@@ -304,8 +304,8 @@ func (r *Row) compareWithBounds() {
 }
 
 // withholdFailure turns a failure into Unjudged if the row has fewer than FewestRuns runs, because chance can then
-// move the mean by many standard errors. It is called for rows that have fewer runs than their tolerance was chosen
-// for. A value that must be exact still fails.
+// move the mean by many standard errors. It applies only if Bounds is a range: a value that must be exact still fails.
+// It is called if Options.Runs has lowered the number of runs for which the tolerance was chosen.
 func (r *Row) withholdFailure() {
 	hasRange := r.Bounds != nil && r.Bounds[0] < r.Bounds[1]
 	if r.Failed && r.Runs < FewestRuns && hasRange {

@@ -12,14 +12,14 @@ import (
 // writeRows writes a table of rows. A row can have two targets, Paper and Independent. The column of a target is
 // omitted if no row has that target.
 func writeRows(p text.Page, rows []Row) {
-	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
+	hasPaper := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
 	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
 
 	var t text.Table
-	addRow := func(quantity, first, independent, ours, verdict string) {
+	addRow := func(quantity, paper, independent, ours, verdict string) {
 		cells := []string{quantity}
-		if hasFirst {
-			cells = append(cells, first)
+		if hasPaper {
+			cells = append(cells, paper)
 		}
 		if hasIndependent {
 			cells = append(cells, independent)
@@ -36,10 +36,10 @@ func writeRows(p text.Page, rows []Row) {
 		if i == 0 || row.Case != rows[i-1].Case {
 			t.Row(row.Case) // a heading for the rows of a point
 		}
-		first := referenceText(row.Paper, row.Deviation, row.Exact)
+		paper := referenceText(row.Paper, row.Deviation, row.Exact)
 		independent := referenceText(row.Independent, row.FromIndependent, false)
 		marks := notes.add(row.formulaText(), row.boundsText(), row.Note)
-		addRow("  "+row.name(), first, independent, measuredText(row), row.verdictText()+marks)
+		addRow("  "+row.name(), paper, independent, measuredText(row), row.verdictText()+marks)
 	}
 
 	t.Write(p)

@@ -127,9 +127,9 @@ func (c bloomCase) pullFigures() (figures []figure) {
 		formulaTarget(pullCount, pulls, "the sum of 1 − (1 − p^r)^d over r from 0").withinPercent(5))
 }
 
-// run makes a run in which node 1 publishes the missing messages at the end of an idle round, that is, a round in
-// which both nodes have the same messages. Node 2 has all earlier messages by then: the filters that it sends in its
-// first round are empty, so they have no false positives.
+// run makes a run in three phases. First, node 2 pulls the c.held messages. One round is enough for that, because its
+// first filters are empty, and so have no false positives. Then comes an idle round, in which both nodes have the same
+// messages. At the end of that round, node 1 publishes the c.missing messages, and node 2 pulls until it has them all.
 func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	round := sim.RoundLength(cfg.Protocol)
 	idleAt := 2 * round

@@ -79,8 +79,8 @@ func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experime
 // changes tracks how a hypothetical change of each node's state, made at the start of the run, would spread. An
 // exchange consists of a Syn, an Ack and an Ack2. The last two bring their receiver all changes that the sender has.
 //
-// Tracking real heartbeats instead would give wrong times. A heartbeat rises just before its node sends a Syn, and so
-// arrives a third of a cycle earlier than a change.
+// Tracking real heartbeats instead would give wrong times. A heartbeat rises just before its node sends a Syn, whereas
+// a change is made between two cycles. So a heartbeat needs a third of a cycle less to arrive.
 //
 // Element [i][k] is the time at which node i+1 got the change of node k+1, or 0 if it has not got that change.
 type changes [][]time.Duration

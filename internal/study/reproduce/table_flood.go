@@ -31,8 +31,8 @@ func flood(quick bool) Table {
 	}
 }
 
-// floodSeries floods random graphs of degree 3, 5 and 8. eccentricities has one range for each degree: the range of
-// the eccentricities of 200 nodes, as found by the independent implementation.
+// floodSeries floods random graphs of degree 3, 5 and 8. eccentricities has one text for each degree, such as "6 to 7".
+// The text gives the lowest and highest eccentricity that the independent implementation found among 200 nodes.
 func floodSeries(n, runs int, eccentricities ...string) series {
 	s := series{
 		args:    fmt.Sprintf("random * -n %d --latency 1s --protocol dedup --metrics t_100,payload_messages", n),
@@ -74,8 +74,8 @@ func floodRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Ru
 	}}, err
 }
 
-// floodedCopies returns the number of copies that flooding sends of one message. Each node sends it to all its peers,
-// except to the peer from which it got the message. Only the origin has no such peer.
+// floodedCopies returns the number of copies that flooding sends of one message. The origin sends a copy to all its
+// peers. Every other node skips one peer, the one from which it got the message.
 func floodedCopies(g *topology.Graph) int {
 	sumOfDegrees := 2 * g.EdgeCount()
 	return sumOfDegrees - (g.Len() - 1)

@@ -66,9 +66,12 @@ func crashSeries(pool, until string, runs int, first, last string) series {
 	}
 }
 
-// eventSeries measures how fast events spread. aligned has the targets for t_50 and t_99 if the timers of all nodes
-// fire together, and independent has them if each node has its own phase. The 19 events in 50 s are spread evenly
-// over the phases of the timers. intervalSeconds and fanout are the pool's settings, which Serf's formula needs.
+// eventSeries measures how fast events spread. It publishes 19 events in 50 s, a rate at which the events fall evenly
+// on all phases of the gossip timers.
+//
+// aligned and independent each hold the targets for t_50 and t_99: aligned for timers that fire together at all nodes,
+// and independent for timers with a separate phase at each node. intervalSeconds and fanout are the pool's settings,
+// which Serf's formula needs.
 func eventSeries(pool string, runs int, aligned, independent [2]string, intervalSeconds, fanout float64) series {
 	// curve solves Serf's formula, which is quoted below, for the time at which the coverage is reached.
 	curve := func(metric string, coverage float64) figure {

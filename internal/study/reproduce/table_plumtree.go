@@ -11,7 +11,7 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// The names of the values that theory gives for a run. plumtreeRun computes them, and each figure must equal one.
+// The names of values that theory gives for a run. plumtreeRun computes these values, and figure.equals refers to them.
 const (
 	zeroRMR          = "nothing" // the redundancy of a message that follows the tree
 	floodedRMR       = "first"   // the redundancy of the first message, which is flooded

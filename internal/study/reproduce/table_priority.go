@@ -105,11 +105,11 @@ func (c twoClasses) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (exp
 	ordinary, _ := r.Value("t_ordinary")
 
 	urgentUploadMS := float64(c.urgent.ms)
-	if cfg.NoPriority { // without priority, the line of an urgent message lacks the attribute
+	if cfg.NoPriority { // an urgent message is then sent without urgentAttribute
 		urgentUploadMS -= float64(urgentAttribute) / bytesPerMS
 	}
 
-	// The metrics are in seconds. The conversions of the products prevent fused multiply-adds.
+	// The metrics are in seconds. float64() keeps the compiler from fusing the multiplication with the subtraction.
 	return experiment.Run{Result: r, Measured: map[string]float64{
 		"urgent wait":   float64(urgent*1000) - urgentUploadMS,
 		"ordinary wait": float64(ordinary*1000) - float64(c.ordinary.ms),

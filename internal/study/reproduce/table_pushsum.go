@@ -19,8 +19,8 @@ func pushSum(quick bool) Table {
 			all = append(all, figure{Quantity: roundsTo(bound), Independent: printed(rounds[i])})
 		}
 
-		// The slope is the number of rounds that divide the error by 100, and so the variance by 10^4. Each round
-		// halves the variance.
+		// The slope is the number of rounds that it takes to divide the error by 100. That divides the variance by
+		// 10^4, and each round halves the variance, so it takes log2(10^4) rounds.
 		return append(all, figure{
 			Quantity: "slope",
 			Paper:    computed(math.Log2(1e4)),

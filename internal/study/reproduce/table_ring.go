@@ -73,7 +73,7 @@ func disputes(explanation string) []figure {
 		duration,
 	}
 
-	// The explanation would excuse any difference, so a further figure checks that the time is not longer.
+	// With an explanation, duration passes even if the time is too long. So another figure checks the upper limit.
 	if explanation != "" {
 		limit := target("its upper limit (s)", ReimplementedTarget, "0 to 4.3").from(duration.Quantity)
 		figures = append(figures, limit)
@@ -108,8 +108,8 @@ func loadPoint(tokens int) point {
 	return point{value: strconv.Itoa(tokens), name: fmt.Sprint("T = ", tokens), figures: figures}
 }
 
-// drawTokens derives the seed of the tokens from the seed of the run, so that each run has a different ring.
-func drawTokens(cfg *sim.Config) (err error) {
+// drawTokenSeed derives the seed of the tokens from the seed of the run, so that each run has a different ring.
+func drawTokenSeed(cfg *sim.Config) (err error) {
 	params := param.ByName(cfg.Protocol.Settings())
 	params["phi_token_seed"] = fmt.Sprint(gossip.Scramble(cfg.Seed) % math.MaxInt32)
 	cfg.Protocol, err = catalog.NewProtocolOver("phi", cfg.Protocol.Info().Name, params)
@@ -118,7 +118,7 @@ func drawTokens(cfg *sim.Config) (err error) {
 
 // loadsRun makes a run, and adds the standard deviation and the maximum of the loads in the ring of node 1.
 func loadsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	if err := drawTokens(&cfg); err != nil {
+	if err := drawTokenSeed(&cfg); err != nil {
 		return run, err
 	}
 	if run.Result, err = w.Run(ctx, cfg); err != nil {
@@ -156,8 +156,8 @@ func (c *ringChange) Observe(r trace.Record) {
 		}
 	}
 
-	// A node that learns of the change leaves a record in the same step: for a join it sends an echo request, and for
-	// a removal it notes that the member has left.
+	// A node that learns of the change causes a trace record in the same step. After a join, it sends an echo request
+	// (Sent). After a removal, it notes that the member has left (MemberChanged).
 	mayHaveLearned := r.Kind == trace.Sent || r.Kind == trace.MemberChanged
 	if r.At < ringChangeAt || !mayHaveLearned {
 		return
@@ -200,7 +200,7 @@ func removalRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.
 // changeRun makes a run in which lastNode joins or is removed. It adds how many keys move, and for how long the
 // nodes disagree.
 func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	if err := drawTokens(&cfg); err != nil {
+	if err := drawTokenSeed(&cfg); err != nil {
 		return run, err
 	}
 

@@ -41,8 +41,8 @@ func rounds(quick bool) Table {
 const upToConstant = 2
 
 // completeRounds runs each mode on a complete graph. push, pull and pushpull are the results of the independent
-// implementation, in the form that modePoint describes. If pull is empty, that mode is omitted: it has no formula
-// either, and so no target at all.
+// implementation, in the form that modePoint describes. If pull is empty, the mode pull is omitted, because it has no
+// formula, and so there would be nothing to compare it with.
 func completeRounds(n, runs int, push, pull, pushpull string) series {
 	s := series{
 		args: fmt.Sprintf(

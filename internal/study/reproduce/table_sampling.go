@@ -44,14 +44,14 @@ func sampling(quick bool) Table {
 		// After so few cycles, the in-degrees of blind have not converged. So their standard deviation only has to be
 		// clearly larger than the healer's 10.8.
 		inDegree := &blind.points[0].figures[0]
-		inDegree.Bounds[0] = 15
+		inDegree.Bounds[0] = 15 // the lower bound
 	}
 
 	all := []series{
 		overlay("swapper", "--param heal=0 --param swap=15", "3.96", "0.0067", 15),
 		blind,
 		overlay("healer", healer, "10.8", "0.149", 10),
-		healing(5, 18_547, pick(quick, 20.0, 10)), // with a fifth of the nodes, the noise is twice as large
+		healing(5, 18_547, pick(quick, 20.0, 10)), // the quick table has a fifth of the nodes, and so twice the noise
 	}
 	if !quick {
 		all = append(all, healing(10, 328, 30))

@@ -129,7 +129,7 @@ func swimLoad(quick bool) series {
 // probesRun makes a run, and adds the quantities that depend on the probes. A protocol period is one second.
 func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	measured := make(map[string]float64)
-	undetected := make(map[gossip.NodeID]bool)            // has every crashed node; true until it is probed
+	undetected := make(map[gossip.NodeID]bool)            // the keys are all crashed nodes; true until the first probe
 	lastProbe := make(map[[2]gossip.NodeID]time.Duration) // the time of the last probe, by sender and receiver
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind == trace.Crashed {
@@ -178,8 +178,8 @@ func lifeguard(quick bool) Table {
 }
 
 func lifeguardTimeouts(quick bool) []series {
-	// suspicion returns a series that partitions the first cutOff of n nodes from the rest. The shortest suspicion at
-	// these nodes must last exactly the given seconds.
+	// suspicion returns a series that partitions nodes 1 to cutOff from the rest of n nodes. It expects the shortest
+	// suspicion at the cut-off nodes to last exactly the given seconds.
 	suspicion := func(n, cutOff int, confirm bool, f figure, seconds float64) series {
 		f.measured = "suspicion"
 		f.Bounds = &[2]float64{seconds, seconds}

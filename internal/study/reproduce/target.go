@@ -28,7 +28,7 @@ func (k TargetKind) meaning() string {
 	}[k]
 }
 
-// targetKind returns the kind of the target in Paper, or ReimplementedTarget if there is only an independent target.
+// targetKind returns the kind of f.Paper, or ReimplementedTarget if the figure has only an independent target.
 func (f figure) targetKind() TargetKind {
 	switch f.Origin {
 	case Published:
@@ -104,7 +104,12 @@ func (f figure) from(measured string) figure {
 
 // hasOwnTolerances reports whether the figures of all rows were made by the function target.
 func hasOwnTolerances(rows []Row) bool {
-	return !slices.ContainsFunc(rows, func(r Row) bool { return !r.hasOwnTolerance })
+	for _, r := range rows {
+		if !r.hasOwnTolerance {
+			return false
+		}
+	}
+	return true
 }
 
 // writeTargetRows writes a table of rows that have their own tolerances, and shows the kind of each target.

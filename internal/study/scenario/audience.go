@@ -22,12 +22,15 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 
 	n := cfg.Graph.Len()
 	cfg.Messages, cfg.Subscribers, err = s.Workload(n, cfg.Seed)
-	if err != nil || len(s.Faults) == 0 {
+	if err != nil {
 		return err
 	}
+	if len(s.Faults) == 0 {
+		return nil
+	}
 
-	// Random faults spare the origins. With a protocol that learns, they also spare node 1, which may be the server:
-	// otherwise a mean would mix runs with and without a server.
+	// Random faults spare the origins. With a protocol that learns, they also spare node 1, which may be the server.
+	// If they did not, a mean over several runs would mix runs that have a working server with runs that have none.
 	spared := origins(cfg.Messages, s.Writes)
 	if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
 		spared = slices.Insert(spared, 0, 1) // at the front, to keep the list ascending

@@ -99,7 +99,7 @@ func (s *Scenario) axes() ([]Axis, error) {
 	}
 
 	add := func(f *pflag.Flag) {
-		list, isSetting := f.Value.(*settings.Flag)
+		setting, isSetting := f.Value.(*settings.Flag)
 		switch {
 		case f.Name == "protocol":
 			axes = append(axes, protocols)
@@ -107,8 +107,8 @@ func (s *Scenario) axes() ([]Axis, error) {
 			axes = append(axes, params...)
 		case f.Name == "fault":
 			axes = append(axes, faults...)
-		case isSetting && s.hasAxis(list):
-			axes = append(axes, axisOf(list))
+		case isSetting && s.hasAxis(setting):
+			axes = append(axes, axisOf(setting))
 		}
 	}
 
@@ -131,7 +131,12 @@ func (s *Scenario) hasAxis(f *settings.Flag) bool {
 
 // IsNumeric reports whether all values are numbers.
 func (a Axis) IsNumeric() bool {
-	return !slices.ContainsFunc(a.Values, func(v settings.Value) bool { return !v.Numeric() })
+	for _, v := range a.Values {
+		if !v.Numeric() {
+			return false
+		}
+	}
+	return true
 }
 
 // axisOf returns the axis of a flag. The axis has the name that the setting has in results.

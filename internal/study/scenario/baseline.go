@@ -9,8 +9,8 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// addBaseline takes one occurrence of --baseline, and returns its list appended to the lists of the earlier
-// occurrences. An empty list clears those.
+// addBaseline handles one --baseline flag, which the user can repeat. It returns the new value of s.baseline: the
+// current value with list appended, or "" if list is empty.
 func (s *Scenario) addBaseline(list string) (string, error) {
 	if list == "" {
 		return "", nil
@@ -26,7 +26,7 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 	}
 	if len(w.Swept) == 0 {
 		return nil, problem.Usagef("--baseline %s needs a sweep, but no setting has several values", list).
-			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood" + w.baselineFromFile())
+			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood" + w.clearBaselineHint())
 	}
 
 	baseline = make(Combination)
@@ -35,14 +35,14 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 		axis, isSwept := w.sweptAxis(name)
 		if !isSwept {
 			return nil, problem.Usagef("--baseline %s: %q is not a setting that varies", list, name).
-				WithHint("write NAME=VALUE, such as " + w.baselineExamples() + w.baselineFromFile())
+				WithHint("write NAME=VALUE, such as " + w.baselineExamples() + w.clearBaselineHint())
 		}
 
 		typed = strings.TrimSpace(typed)
 		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, typed) })
 		if i < 0 {
 			return nil, problem.Usagef("--baseline %s: no point has %s", list, item).
-				WithHint("the values of " + name + " are " + axis.Listed() + w.baselineFromFile())
+				WithHint("the values of " + name + " are " + axis.Listed() + w.clearBaselineHint())
 		}
 
 		if _, isTwice := baseline[axis.Name]; isTwice {
@@ -91,8 +91,8 @@ func isSpelled(v settings.Value, typed string) bool {
 	return typed == v.Text || typed == v.Shown()
 }
 
-// baselineFromFile returns an extra line for a hint if there is a scenario file, which may have set the baseline.
-func (w *Sweep) baselineFromFile() string {
+// clearBaselineHint returns an extra line for a hint if there is a scenario file, which may have set the baseline.
+func (w *Sweep) clearBaselineHint() string {
 	if !w.Scenario.hasFile {
 		return ""
 	}

@@ -26,6 +26,7 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 		}
 	}
 
+	// A parameter may have the name of a setting only if a protocol in the catalog already has such a parameter.
 	taken := settingNames()
 	for _, param := range row.Params {
 		if slices.Contains(taken, param.Name) && catalog.ProtocolsWith(param.Name) == nil {
@@ -35,6 +36,7 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	}
 
 	for _, m := range sim.Metrics() {
+		// The catalog may already contain p, so a metric that p itself owns is no conflict.
 		if m.IsAmong(row.Metrics) && m.Owner() != "protocol "+p.Name {
 			return row, fmt.Errorf("protocol %q: there is already a metric %s; choose another name", p.Name, m.Name)
 		}

@@ -67,7 +67,7 @@ func (s *Scenario) fallBackToFull() (note string) {
 	s.Topology = []string{topology.Full}
 	note = "using the topology full, because the default, random 3, is impossible with " +
 		text.Count(sizes[i].Int(), "node")
-	if sizes[i].Int() > 4 { // a node cannot have 4 neighbors in a smaller network
+	if sizes[i].Int() > 4 { // random 4 needs at least 5 nodes
 		note += "; for a sparse graph, use random 4"
 	}
 	return note

@@ -72,19 +72,19 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 // hashContents hashes the data that was read from the input files. It does not read the files again, because they
 // may be pipes.
 func (w *Sweep) hashContents() string {
-	s := w.Points[0].Setup // all points share the input files
+	setup := w.Points[0].Setup // all points share the input files
 
 	hash := sha256.New() // writing to a hash cannot fail
 	for _, table := range w.Scenario.network.madeTables {
 		_ = json.NewEncoder(hash).Encode([]any{table.Regions, table.Edges, table.Points})
 	}
-	_ = binary.Write(hash, binary.LittleEndian, s.Values.Listed)
-	if s.Data != nil {
-		hash.Write(s.Data.Encode())
+	_ = binary.Write(hash, binary.LittleEndian, setup.Values.Listed)
+	if setup.Data != nil {
+		hash.Write(setup.Data.Encode())
 	}
 
-	if s.Topology.Kind == topology.File {
-		graph, _ := s.Graphs.Generate(s.Topology) // cannot fail: setTopology has read the same graph
+	if setup.Topology.Kind == topology.File {
+		graph, _ := setup.Graphs.Generate(setup.Topology) // cannot fail: setTopology has read the same graph
 		fmt.Fprintln(hash, graph.FileIDs())
 		for _, name := range graph.FileInfo().Names { // the names decide which nodes the flags refer to
 			fmt.Fprintf(hash, "%q", name)
@@ -111,7 +111,7 @@ func tableFlags() []string { return []string{"metrics", "every-run", "baseline"}
 
 // GivenFlags returns the settings that were given, in the form in which shards store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {
-	// add sorts a flag into Display or Settings. It drops a flag that is neither for display nor a setting.
+	// add appends a flag to given.Display or given.Settings. It ignores a flag that belongs in neither list.
 	add := func(name string, values ...string) {
 		for _, value := range values {
 			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON allows only valid UTF-8

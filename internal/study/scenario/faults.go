@@ -55,9 +55,9 @@ func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	return axes, nil
 }
 
-// nameFaultAxis returns the name in results, such as crash_fraction, and the label in figures for a list or a range.
-// Its fault is the nth of its kind, counted from 1. From the second fault of a kind on, the name includes nth, as in
-// crash2_start. From the second set of nodes in a fault on, it includes the number of the set, as in cut_fraction2.
+// nameFaultAxis names the axis of a list or a range. It returns the name for results, such as crash_fraction, and the
+// label for figures. nth counts the faults of the same kind from 1, and appears in the name from 2 on, as in
+// crash2_start. Likewise, the name numbers the sets of nodes in a fault from the second set on, as in cut_fraction2.
 func (s *Scenario) nameFaultAxis(kind string, nth int, sweep fault.Sweep) (name, label string) {
 	name, label = kind, kind
 	if nth > 1 {
@@ -95,7 +95,7 @@ func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
 		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
 	case q == fault.Delay:
 		return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
-	case !q.IsTime(): // a count
+	case !q.IsTime(): // a count of nodes, or a node ID
 		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
 	case s.IsSynchronous(): // a time, in rounds
 		return settings.DomainOf(settings.Whole).Called("a whole number of rounds").Parse(sweep.Text)
@@ -127,7 +127,7 @@ func (s *Scenario) FaultAxisNamed(name string) (faultAxis, bool) {
 	return s.FaultAxes[i], true
 }
 
-// faultValues returns what replaces the lists and ranges of one fault at a point, in the syntax of faults.
+// faultValues returns the values that the lists and ranges of one fault have at a point, in the syntax of faults.
 func (s *Scenario) faultValues(faultIndex int, values Combination) (texts []string) {
 	for _, axis := range s.FaultAxes {
 		if axis.faultIndex != faultIndex {

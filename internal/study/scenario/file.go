@@ -187,8 +187,8 @@ func (f *scenarioFile) setFlag(key string, value any) error {
 		return nil // advise simulates without messages anyway, so the key needs no note that it is unused
 	}
 
-	// Skips knows only the table of settings. The commands that sweep or advise also have flags of their own outside
-	// that table, such as --plot, and these must not be skipped.
+	// Skips is true for every name that is not in the table of settings. But the commands that sweep or advise have
+	// flags of their own outside that table, such as --plot, and these must not be skipped.
 	isSetting := f.scenario.Flag(key) != nil
 	hasOwnFlags := f.scenario.Command.Has(settings.Sweeps | settings.Advise)
 	isOwnFlag := hasOwnFlags && !isSetting && f.flags.Lookup(key) != nil

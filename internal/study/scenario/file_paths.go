@@ -69,8 +69,8 @@ func (f *scenarioFile) setTopology(value any) error {
 }
 
 // findInput returns the location of the input file that a key names. A relative path is looked up beside the scenario
-// file first, and then in the working directory. If the scenario is the JSON of earlier results that recorded the
-// file, its hash decides instead.
+// file first, and then in the working directory. The scenario can also be the JSON results of an earlier run. If these
+// have recorded the input file, findInput looks for the file with the recorded hash.
 func (f *scenarioFile) findInput(key, path string) (string, error) {
 	isRecorded := func(in Input) bool { return in.Key == key && in.Path == path }
 	if i := slices.IndexFunc(f.inputs, isRecorded); i >= 0 {
@@ -90,12 +90,11 @@ func (f *scenarioFile) findInput(key, path string) (string, error) {
 			"%s: there is no file %q or %q", key, beside, path)
 	}
 
-	isInWorkingDir := workingErr == nil
-	isShadowed := isInWorkingDir && besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
-	if isInWorkingDir && !isShadowed {
-		return path, nil // there is no other file beside the scenario
-	}
-	if isShadowed {
+	if isInWorkingDir := workingErr == nil; isInWorkingDir {
+		hasOtherFileBeside := besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
+		if !hasOtherFileBeside {
+			return path, nil
+		}
 		f.scenario.InputNotes = append(f.scenario.InputNotes, fmt.Sprintf(
 			"%s: reading %q, not the file %q in the working directory", f.position(key, 1), beside, path))
 	}

@@ -16,7 +16,14 @@ import (
 func (p Point) Learns() bool { return p.Setup.Protocol.Info().Learns() }
 
 // AllLearn reports whether the protocols of all points train a model.
-func (w *Sweep) AllLearn() bool { return !w.AnyPoint(func(p Point) bool { return !p.Learns() }) }
+func (w *Sweep) AllLearn() bool {
+	for _, p := range w.Points {
+		if !p.Learns() {
+			return false
+		}
+	}
+	return true
+}
 
 // DataInfo is what an experiment needs to know about the training data. Shards store it, so that merging them does
 // not need the data file.

@@ -105,7 +105,8 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 // paramValue parses the value that a protocol uses for a parameter. If the protocol has not adapted the given value,
 // the result keeps the user's spelling.
 func paramValue(declared param.Param, used string, given settings.Value) settings.Value {
-	value := settings.Value{Text: used} // Protocol.Settings may show a value in a form that Parse does not read
+	// Protocol.Settings may show a value in a form that Parse does not read. Such a value stays a plain text.
+	value := settings.Value{Text: used}
 	if parsed, err := settings.ParamDomain(declared).Parse(used); err == nil {
 		value = parsed[0]
 	}

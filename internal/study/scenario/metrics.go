@@ -41,8 +41,8 @@ func (w *Sweep) CheckMetrics() error {
 	return w.checkMetric("--metric", m)
 }
 
-// checkMetric refuses a metric if no point has what the metric needs. It only adds a note if some points lack that, or
-// if points lack what the metric wants (see Point.Expects). flag is the flag that has chosen the metric.
+// checkMetric refuses a metric if no point meets its Needs. Otherwise it accepts the metric, but adds a note if any
+// point fails its Needs or its Wants (see Point.Expects). flag is the flag that has chosen the metric.
 func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	points := w.networks()
 	unmet, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points)

@@ -46,7 +46,8 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 			WithHint(problem.HintOf(err))
 	}
 
-	// The names have become IDs. Results show the names again, and s.origins leads from each name back to its ID.
+	// from.Values has IDs, but results should show names. So spell each ID as a name again, and keep the ID of each
+	// name in s.origins for setOrigin.
 	s.origins = make(map[string]int)
 	for i, v := range from.Values {
 		if id, err := text.ParseNode(v.Text); err == nil { // the other values are all and random
@@ -69,15 +70,15 @@ func (s *Scenario) setOrigin(setup *Setup, values Combination) error {
 }
 
 // writeWords splits a write into its words. It replaces the node after "on" with the node's ID; the name of a node may
-// have several words.
+// have several words. A write consists of a command, and of optional pairs such as "on NODE" and "at TIME".
 func writeWords(write string, names nodename.Table) ([]string, error) {
 	words := strings.Fields(write)
 	on := commandLength(words) // the index of the word "on", once the loop has found it
 	for on < len(words) && words[on] != "on" {
 		on += 2 // skip another keyword and its value
 	}
-	namesNode := on+1 < len(words)
-	if !namesNode {
+	hasNode := on+1 < len(words)
+	if !hasNode {
 		return words, nil
 	}
 	mayBeName := names.Len() > 0 || strings.HasPrefix(words[on+1], nodename.Prefix)
@@ -94,7 +95,8 @@ func writeWords(write string, names nodename.Table) ([]string, error) {
 	node, rest := nodename.CutAtKeyword(afterOn, "at", "on")
 	node = strings.TrimSpace(node)
 
-	// Only the error of ReplaceNames is needed. It also refuses a number that is a node's name, but not its ID.
+	// Call ReplaceNames only for its checks. Unlike Find, it refuses a number that is the name of a node, but the ID of
+	// no node.
 	if _, err := names.ReplaceNames(node); err != nil {
 		return nil, err
 	}

@@ -58,14 +58,15 @@ func (s *Scenario) setNetwork(setup *Setup, values Combination) (err error) {
 		return nil // only runs need a table
 	}
 
-	latency, _ := settings.ParseLatency(values["latency"].Text) // the flag has checked the text, unless it is empty
+	latency, _ := settings.ParseLatency(values["latency"].Text) // the text is either empty or was checked by the flag
 	request := netmodel.Request{
 		Placement:  setup.placement,
 		Source:     latency.Source,
 		HasLatency: s.IsGiven("latency"),
 		HasBetween: setup.Links.Between.Longest() > 0,
 
-		// Table refuses jitter without a matrix or a source. In a sweep, the jitter may be meant for other points.
+		// Table refuses jitter unless the point has a matrix or a source. If a sweep has a source at some points, the
+		// jitter is meant for those points, so hide it from that check.
 		HasJitter: setup.Links.Jitter.Longest() > 0 && !s.hasLatencySource(),
 
 		// A nil protocol means that the nodes run a user's program. Like a membership, it may send to any node.
@@ -113,8 +114,8 @@ func (s *Scenario) hasLatencySource() bool {
 	})
 }
 
-// add keeps a table for other points. Only the first table from each source adds its note, so that a sweep over the
-// number of nodes gets only one.
+// add stores a table, so that other points can reuse it. Only the first table from each source adds its note, so that a
+// sweep over the number of nodes does not get a note for each size.
 func (n *networkInputs) add(key string, table *link.Table, note string) {
 	isSameSource := func(made *link.Table) bool { return made.Source == table.Source }
 	if note != "" && !slices.ContainsFunc(n.madeTables, isSameSource) {
@@ -128,8 +129,8 @@ func (n *networkInputs) add(key string, table *link.Table, note string) {
 	n.madeTables = append(n.madeTables, table)
 }
 
-// showsLatency reports whether the settings of a point list --latency. They omit it if it is not given and a matrix
-// has the latencies between all nodes.
+// showsLatency reports whether the settings of a point list --latency. The flag is omitted only if the user has not
+// given it, and a matrix has the latencies between all nodes.
 func (s *Scenario) showsLatency(setup *Setup) bool {
 	return s.IsGiven("latency") || s.network.Matrix == nil || s.network.Matrix.LacksTimeWithin(setup.placement)
 }

@@ -117,7 +117,7 @@ func (p Point) lightRate() float64 {
 	)
 	s := p.Setup
 	upload := float64(s.Upload.Slowest()) // 0 means unlimited
-	// To flood one message, a node sends it to each of its peers, and has 2*Edges/N peers on average.
+	// To flood one message, a node sends it to each of its peers. A node has 2*Edges/N peers on average.
 	bytesPerNode := float64(s.Load.Size) * 2 * p.Edges / float64(s.Topology.N)
 
 	rate := 1.0

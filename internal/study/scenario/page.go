@@ -17,8 +17,8 @@ func (w *Sweep) PageSettings() url.Values {
 		return settings // one point needs no split, and the page refuses larger sweeps
 	}
 
-	// A list for the right side gets an empty value at its end. That keeps an empty list in the URL, so that it
-	// replaces the list of the left side.
+	// The right side inherits every setting that the URL does not give it, and a URL cannot hold an empty list. So
+	// each list for the right side ends with an empty value, which the page ignores.
 	const replacesLeft = ""
 	swept := w.Swept[0]
 	if _, isFault := w.Scenario.FaultAxisNamed(swept.Name); isFault {
@@ -72,13 +72,13 @@ func (w *Sweep) givenPageSettings() url.Values {
 	return settings
 }
 
-// splitSides finds the settings whose text ends with the two values of the swept axis, such as param with k=A,B. It
-// leaves k=A in such a setting, and adds a copy with k=B for the right side.
+// splitSides gives each side one of the two values of the swept axis. It looks for the settings whose text ends with
+// both values. For example, param=k=A,B becomes param=k=A and right.param=k=B.
 func splitSides(settings url.Values, swept Axis) {
 	first, second := swept.Values[0], swept.Values[1]
 	for name, left := range settings {
 		if name == "fault" {
-			continue // a list in a fault that is not swept is a list of nodes
+			continue // no fault is swept here, so A,B in a fault is a list of nodes
 		}
 
 		for i, text := range left {

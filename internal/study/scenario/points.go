@@ -85,7 +85,7 @@ func (p Point) DetectsCrashes() bool {
 }
 
 // OnlyRunsMembership reports whether the point has a membership, and no other work: no messages, no writes, and no
-// protocol that aggregates or learns.
+// protocol that aggregates or learns. So the protocol is one that spreads messages, but it gets none.
 func (p Point) OnlyRunsMembership() bool {
 	return p.HasMembership() && !p.Publishes() && !p.Writes() && p.spreads()
 }

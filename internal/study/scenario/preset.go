@@ -63,7 +63,7 @@ func parsePreset(name, content string) Preset {
 			p.Topology = value
 		case key[0] != paramsKey:
 			p.Flags = append(p.Flags, param.Setting{Name: key[0], Value: value})
-		case len(key) > 1: // a parameter, such as params.k; the key of the table itself has only one part
+		case len(key) > 1: // a parameter, such as params.k; this skips the key of the [params] table itself
 			value, _ = scenarioValue(values[paramsKey].(map[string]any)[key[1]])
 			p.Params = append(p.Params, param.Setting{Name: key[1], Value: value})
 		}

@@ -129,11 +129,11 @@ func cannotRun(membership, protocol string) bool {
 	return membershipErr == nil && protocolErr == nil && combinationErr != nil
 }
 
-// AddParams returns the given parameters of a protocol and its membership, together with the preset's parameters for
-// them (see candidateParams). It leaves out a parameter of the preset that is invalid in combination with the given
-// ones, either in gossip or in the real system.
+// AddParams returns the parameters for a protocol and its membership: the user's parameters in given, plus those of the
+// preset (see candidateParams). It leaves out a parameter of the preset that gossip or the real system would refuse in
+// combination with the user's.
 func (u *PresetUse) AddParams(membership, protocol string, given map[string]string) map[string]string {
-	// Parameters count as valid if gossip accepts them, and if they cause no more ParamNotes than the given ones alone.
+	// A set of parameters is valid if gossip accepts it, and if it causes no more ParamNotes than given does alone.
 	// Such a note warns, for example, of a value that the real system refuses.
 	withoutPreset, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if given is invalid on its own
 	isValid := func(params map[string]string) bool {
@@ -152,7 +152,8 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 		return all
 	}
 
-	// If the result is still invalid, the given parameters are at fault. That needs no note: the caller reports it.
+	// Add only the candidates that fit. If params is invalid even so, the user's parameters are at fault. The caller
+	// reports that error, so there is no note in that case.
 	params, rejected := addValidParams(given, candidates, isValid)
 	if isValid(params) {
 		var names []string
@@ -164,8 +165,8 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 	return params
 }
 
-// addValidParams adds one candidate after the other to params, if the result is valid. It retries the rejected
-// candidates until a pass adds none, because one parameter may become valid through a later one.
+// addValidParams adds the candidates to params one by one, and rejects each candidate that would make params invalid.
+// It retries the rejected candidates until a pass adds none, because adding one parameter can make another valid.
 func addValidParams(params map[string]string, candidates []param.Setting,
 	isValid func(map[string]string) bool) (_ map[string]string, rejected []param.Setting) {
 	for {
@@ -214,8 +215,8 @@ func (u *PresetUse) candidateParams(membership, protocol string, given map[strin
 	})
 }
 
-// SetsParamOf reports whether the preset sets a parameter of a protocol. A preset sets the parameters of its own
-// protocol, and of any user's protocol that declares a parameter with the same name.
+// SetsParamOf reports whether the preset sets the named parameter of a protocol. A preset sets the parameters of its
+// own protocol. For a protocol that a user has added to the catalog, it sets the parameters whose names match.
 func (p Preset) SetsParamOf(protocol, name string) bool {
 	info, _ := catalog.LookupProtocol(protocol)
 	isOwn := protocol == cmp.Or(p.Flag("protocol"), catalog.DefaultProtocol)

@@ -191,8 +191,8 @@ func (g *graphSearch) allows(values map[string]float64) bool {
 
 		for _, n := range g.sizes {
 			spec.N = n
-			// EstimateEdges serves as the check here. Spec.Resolved would also refuse a graph with too many edges,
-			// and a lower degree would be no remedy for that error.
+			// Only the error of EstimateEdges matters: it checks the values, but not the limit on the number of edges.
+			// Spec.Resolved checks that limit too, and would make the search adapt a graph that is merely too large.
 			if _, err := topology.EstimateEdges(spec); err != nil {
 				return false
 			}

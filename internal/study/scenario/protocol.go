@@ -71,9 +71,9 @@ func (s *Scenario) ownParams(values Combination, info gossip.ProtocolInfo, membe
 	return params
 }
 
-// dropUnneeded removes the parameters that apply only at other points of a sweep. A parameter may apply only if a
-// second parameter has a certain value (see param.Param.Needs). It is removed if the second parameter is swept over
-// that value, but has another one at this point.
+// dropUnneeded removes the parameters that apply only at other points of a sweep. For example, suppose that p applies
+// only if q=a (see param.Param.Needs). A sweep over q=a,b then drops p at the point q=b. If q=a is not among the swept
+// values, p stays.
 func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]string) {
 	for _, given := range s.Params {
 		for _, p := range info.Params {
@@ -82,8 +82,8 @@ func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]stri
 				continue
 			}
 
-			needed := info.Params[param.Index(info.Params, given.Name)]
-			swept, _ := settings.ParamDomain(needed).Parse(given.Value)
+			sweptParam := info.Params[param.Index(info.Params, given.Name)]
+			swept, _ := settings.ParamDomain(sweptParam).Parse(given.Value)
 			if slices.ContainsFunc(swept, func(v settings.Value) bool { return v.Text == p.Needs.Value }) {
 				delete(params, p.Name)
 			}
@@ -91,8 +91,8 @@ func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]stri
 	}
 }
 
-// zeroParamsForRounds handles the parameters that would keep nodes from acting in every synchronous round. It sets them
-// to 0 unless they are given, and refuses another value for a parameter that must be 0.
+// zeroParamsForRounds handles the parameters that would keep nodes from acting in every synchronous round. Such a
+// parameter is set to 0 if it is not given. If it is marked AlwaysZero, any other value is refused.
 func zeroParamsForRounds(info gossip.ProtocolInfo, params map[string]string) error {
 	for _, p := range info.Params {
 		if p.InRounds == param.Unchanged {
@@ -128,8 +128,8 @@ func (s *Scenario) completeProtocol() {
 	for _, m := range s.memberships() {
 		s.CompleteParamNames(m, firstProtocol)
 
-		// Over a membership without standing links, the catalog has a different default protocol, which the empty name
-		// selects. Whether there are standing links can depend on a parameter, so try each value that is given.
+		// The empty protocol name selects the catalog's default, which is another protocol if the membership has no
+		// standing links. A parameter can decide whether it has them, so try each value that is given.
 		for _, params := range s.paramVariants() {
 			p, err := catalog.NewProtocolOver(m.Name, "", params)
 			if err == nil && !p.StandingLinks() && !s.IsGiven("protocol") {

@@ -85,10 +85,10 @@ func (w *Sweep) rankOf(name string, axisNames []string) int {
 }
 
 // standardSpelling returns the value of a flag or a parameter, with its words in their standard spelling. axisNames
-// are the axes that have their values from it.
+// are the axes that get their values from this flag or parameter.
 func (w *Sweep) standardSpelling(name, value string, axisNames []string) string {
 	if name == "param" || name == "fault" {
-		return value // the value of these flags is more than the list of one axis
+		return value // the value has other text besides the values of an axis
 	}
 	for _, axis := range w.axes {
 		if slices.Contains(axisNames, axis.Name) && slices.ContainsFunc(axis.Values, isRespelledWord) {
@@ -125,9 +125,11 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 // axesOfParam returns the name of a parameter's axis, which is the parameter's full name. typed is the name as the user
 // typed it.
 func (w *Sweep) axesOfParam(typed string) []string {
-	return slices.DeleteFunc(w.axesOfFlag("param"), func(name string) bool {
-		return name != typed && !strings.EqualFold(w.Scenario.AsTyped(name), typed)
-	})
+	isOtherParam := func(name string) bool {
+		isMeant := name == typed || strings.EqualFold(w.Scenario.AsTyped(name), typed)
+		return !isMeant
+	}
+	return slices.DeleteFunc(w.axesOfFlag("param"), isOtherParam)
 }
 
 // repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,

@@ -81,8 +81,11 @@ func (f *scenarioFile) findRecordedInput(in Input) (string, error) {
 		"%s: there is no file %q", in.Key, in.Path)
 }
 
-// placesOf returns the paths at which an input file of earlier results may be. The recorded path can be relative to a
-// scenario file in a subdirectory of the working directory, or it can be from another machine.
+// placesOf returns the paths at which an input file of earlier results may be. It tries these, in order:
+//   - The recorded path, relative to this scenario file.
+//   - The recorded path as it is.
+//   - Its base name, beside this scenario file. The recorded path may be from another machine.
+//   - The recorded path in each subdirectory of the working directory. The original scenario file may have been there.
 func (f *scenarioFile) placesOf(path string) []string {
 	places := []string{f.directory() + path, path, f.directory() + filepath.Base(path)}
 	entries, _ := os.ReadDir(".") // an error only means fewer places

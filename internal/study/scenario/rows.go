@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -86,9 +85,12 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		return value
 	}
 	readColumns := func(arg string) (string, error) {
-		// Validate takes "" to mean that the option is not set. So that it refuses an empty argument, it gets ","
-		// instead, which names no columns either.
-		trial := topology.FileOptions{NodeColumns: cmp.Or(arg, ",")}
+		trial := topology.FileOptions{NodeColumns: arg}
+		if arg == "" {
+			// An empty argument is an error, but Validate would accept it as "not set". Any invalid value gets the
+			// right error from Validate.
+			trial.NodeColumns = ","
+		}
 		return arg, trial.Validate()
 	}
 

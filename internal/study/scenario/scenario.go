@@ -66,8 +66,8 @@ func (s *Scenario) FaultTexts() []string { return s.Flag("fault").Texts() }
 // sizes returns the numbers of nodes.
 func (s *Scenario) sizes() []settings.Value { return s.Flag(nodesFlag).Values }
 
-// complete fills in what the user has left open. It applies the preset and reads the matrix, either of which may decide
-// the topology or its size.
+// complete fills in what the user has left open. It applies the preset and reads the latency matrix. Either of them may
+// decide the topology or its size.
 func (s *Scenario) complete() error {
 	commandErr := s.CheckCommand()
 	presetErr := s.Preset.SetFlags(s.Given)

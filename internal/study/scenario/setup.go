@@ -72,9 +72,11 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	}
 	if s.among.words != "" || s.Protocol.HasMembership() {
 		cfg.Affected = s.Faults.Affected(cfg.Faults)
-		cfg.Among, err = s.measuredNodes(cfg.Affected, seed)
+		if cfg.Among, err = s.measuredNodes(cfg.Affected, seed); err != nil {
+			return cfg, err
+		}
 	}
-	return cfg, err
+	return cfg, nil
 }
 
 // graph returns the graph of a run. Only a graph that does not depend on the seed comes from the cache.

@@ -87,14 +87,14 @@ func (w *Sweep) noteOtherDefaults() {
 		names = append(names, topologyKey)
 	}
 	readsGraph := len(s.Topology) > 0 && s.Topology[0] == topology.File
-	for _, simulated := range Simulation().All {
-		f := s.Flag(simulated.Name)
+	for _, simulateFlag := range Simulation().All {
+		f := s.Flag(simulateFlag.Name)
 		if f == nil || (f.Name == nodesFlag && readsGraph) {
 			continue // the command lacks the flag, or the graph file decides the number of nodes
 		}
-		defaultsDiffer := simulated.Default != "" && simulated.Default != f.Default
-		hasDefault := !s.IsGiven(f.Name) && f.String() == f.Default
-		if defaultsDiffer && hasDefault {
+		defaultsDiffer := simulateFlag.Default != "" && simulateFlag.Default != f.Default
+		usesDefault := !s.IsGiven(f.Name) && f.String() == f.Default
+		if defaultsDiffer && usesDefault {
 			names = append(names, f.Name)
 		}
 	}
@@ -106,7 +106,7 @@ func (w *Sweep) noteOtherDefaults() {
 }
 
 // onlyCombination returns the values of the topology and the settings, for a command that has a single point. It
-// refuses a list in the topology. The flags of such a command have refused their lists already.
+// refuses a list of values in the topology. The settings need no such check, because their flags refuse lists.
 func (s *Scenario) onlyCombination() (Combination, error) {
 	axes, err := s.topologyAxes()
 	if err != nil {
@@ -147,15 +147,17 @@ func (s *Scenario) setPermanentFaults(setup *Setup) error {
 func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 	s.Topology.Seed = seed
 	graph, err := s.graph(seed)
-	if err == nil {
-		s.Links.Table = netmodel.PlaceInCities(s.Links.Table, graph.Len(), seed)
-		s.Links.Uploads, err = s.Upload.Assign(graph.Len(), seed)
+	if err != nil {
+		return graph, problem.AsUsage(err)
 	}
+
+	s.Links.Table = netmodel.PlaceInCities(s.Links.Table, graph.Len(), seed)
+	s.Links.Uploads, err = s.Upload.Assign(graph.Len(), seed)
 	return graph, problem.AsUsage(err)
 }
 
-// Spec returns the topology, for a command that needs no other settings. It reads no graph file. If the command has no
-// --num-nodes, the spec is not resolved.
+// Spec returns the topology, for a command that needs no other settings. It reads no graph file. It fills in the
+// defaults of the topology's parameters only if the command has the flag --num-nodes.
 func (s *Scenario) Spec() (topology.Spec, error) {
 	s.Topology = JoinTopologyName(s.Topology)
 	if err := s.readNetwork(); err != nil {

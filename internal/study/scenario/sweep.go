@@ -71,7 +71,8 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 		topologyNote = s.fallBackToFull()
 	}
 
-	given := s.GivenFlags() // before s.axes, which replaces the typed names of parameters with their full names
+	// Call GivenFlags first, because s.axes replaces the typed names of parameters with their full names.
+	given := s.GivenFlags()
 	axes, err := s.axes()
 	if err != nil {
 		return nil, err
@@ -185,7 +186,7 @@ func (w *Sweep) AnyPoint(holds func(Point) bool) bool {
 	return slices.ContainsFunc(w.Points, holds)
 }
 
-// Sweeps reports whether the setting with this name in results has several values.
+// Sweeps reports whether a setting has several values. name is the name that the setting has in the results.
 func (w *Sweep) Sweeps(name string) bool {
 	return slices.ContainsFunc(w.Swept, func(a Axis) bool { return a.Name == name })
 }

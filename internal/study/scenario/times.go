@@ -29,12 +29,12 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 	}
 
 	interval := float64(unit) / rate.Number
-	gaps := float64(setup.Load.Count - 1) // the time of the last message, in intervals
-	if setup.Load.IsPoisson && gaps > 0 {
-		// The sum of random gaps has a standard deviation of sqrt(gaps) intervals. Allow for four of these.
-		gaps += float64(4 * math.Sqrt(gaps))
+	span := float64(setup.Load.Count - 1) // the time from the first message to the last, in intervals
+	if setup.Load.IsPoisson && span > 0 {
+		// With random gaps, the span has a standard deviation of sqrt(span). Allow for four standard deviations.
+		span += float64(4 * math.Sqrt(span))
 	}
-	if lastMessage := interval * gaps; lastMessage >= float64(until) {
+	if lastMessage := interval * span; lastMessage >= float64(until) {
 		take := "take"
 		if setup.Load.IsPoisson {
 			take = "may take"

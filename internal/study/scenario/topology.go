@@ -111,8 +111,8 @@ func topologyError(err error, args []string) error {
 	return problem.AsUsage(err)
 }
 
-// explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if an argument was meant as
-// something else. The first argument may be a number of nodes or a scenario file, and the last the value of a switch.
+// explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the user probably meant an
+// argument as something else: a number of nodes, the value of a switch, or a scenario file. It returns nil for nil.
 func (s *Scenario) explainMisplaced(err error) error {
 	args := s.Topology
 	if err == nil || len(args) == 0 {
@@ -140,8 +140,8 @@ func (s *Scenario) explainMisplaced(err error) error {
 // argumentAxis returns the axis of the positional parameter of a topology. args is TOPOLOGY PARAM.
 func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
-	hasTooManyArgs := i < 0 || len(args) > 2
-	if hasTooManyArgs {
+	takesNoParam := i < 0
+	if takesNoParam || len(args) > 2 {
 		var spec topology.Spec
 		return Axis{}, problem.AsUsage(spec.SetArgument(kind, args)) // SetArgument fails, and explains the mistake
 	}

@@ -54,7 +54,8 @@ func (s *Scenario) useUsualDegree() (note string) {
 
 	byNumber := func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) }
 	fewest, most := slices.MinFunc(s.sizes(), byNumber), slices.MaxFunc(s.sizes(), byNumber)
-	// The smallest network would get a complete graph, which would be far too dense for the largest one.
+	// All sizes get the same topology. If the smallest network needs a complete graph, that topology may be far too
+	// dense for the largest network. In that case, choose nothing.
 	if fewest.Int() <= densest.Degree && most.Int() > 2*densest.Degree {
 		return ""
 	}

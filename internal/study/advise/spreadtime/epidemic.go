@@ -10,12 +10,12 @@ type epidemic struct {
 	nodes groups // all live nodes
 	ends  groups // the nodes at the end of a random edge, grouped by their live peers on the other edges
 
-	// eager and idle are fractions of the edges that lead from a node without the message to a live peer. On both
-	// kinds of edge, the peer has the message, but has not sent it over this edge. An eager peer still pushes the
-	// message, and an idle peer has stopped.
+	// eager and idle are fractions of all edges that lead to a live peer. Both count edges on which the peer has the
+	// message, but has not sent it over this edge. An eager peer still pushes the message, and an idle peer has
+	// stopped.
 	eager, idle float64
 
-	// hot and hotEnds count the eager nodes, which still push the message, as a fraction of nodes and of ends.
+	// hot is the fraction of e.nodes that is eager, and hotEnds is the fraction of e.ends that is eager.
 	hot, hotEnds float64
 }
 
@@ -38,8 +38,9 @@ func (e *epidemic) newCourse() course { return course{missed: []float64{e.missed
 // missed returns the fraction of the nodes that lacks the message.
 func (e *epidemic) missed() float64 { return e.nodes.missedShare() }
 
-// amongPeers takes a fraction of all edges, such as e.eager, and returns which fraction these edges are of the edges
-// that can lead from a node without the message to a live peer. Such a peer lacks the message, is eager, or is idle.
+// amongPeers converts a fraction of all edges, such as e.eager, to a fraction of the edges that the message has not
+// crossed. A node without the message has only such edges. The live peer on such an edge lacks the message, is eager,
+// or is idle.
 func (e *epidemic) amongPeers(edges float64) float64 {
 	return edges / (e.ends.missedShare() + e.eager + e.idle)
 }
@@ -55,19 +56,19 @@ func (e *epidemic) reconcile() (copies float64) {
 // of success between two live nodes. It returns the copies that arrive, per live node.
 func (e *epidemic) exchange(push, pull float64) (copies float64) {
 	degree := float64(e.Degree)
-	informed := e.amongPeers(e.eager + e.idle)
+	senders := e.amongPeers(e.eager + e.idle)
 
 	unsent := (1 - push/degree) * (1 - pull/degree) // the chance that the message does not cross a given edge
 	e.eager *= unsent
 	e.idle *= unsent
-	return e.deliver(informed, push, pull)
+	return e.deliver(senders, push, pull)
 }
 
 // monger computes one round in which each eager node pushes to one peer. If the peer replies that it already has the
 // message, the node stops with a chance of 1/k.
 func (e *epidemic) monger(k float64) {
 	degree := float64(e.Degree)
-	informed := e.amongPeers(e.eager)
+	senders := e.amongPeers(e.eager)
 
 	needless := 0.0 // the fraction of an eager node's live peers that already has the message
 	if e.hotEnds > 0 {
@@ -75,7 +76,7 @@ func (e *epidemic) monger(k float64) {
 		needless = max(0, 1-useful)
 	}
 
-	// A node stops if its push arrives, the reply arrives, the coin says so, and the push was needless.
+	// A node stops with a chance of 1/k if its push arrives, the push was needless, and the reply arrives.
 	stops := e.passes() * e.arrives() / k * needless // the chance that an eager node stops in this round
 	stopsElsewhere := stops * (degree - 1) / degree  // the chance that it stops after a push over another edge
 
@@ -86,16 +87,16 @@ func (e *epidemic) monger(k float64) {
 	e.hotEnds *= 1 - stops
 
 	const noPull = 0
-	e.deliver(informed, e.arrives(), noPull)
+	e.deliver(senders, e.arrives(), noPull)
 }
 
-// deliver lets nodes get the message from their peers, and makes the receivers eager. informed is the fraction of the
+// deliver lets nodes get the message from their peers, and makes the receivers eager. senders is the fraction of the
 // live peers that can send the message. push and pull are the chances that a push or a pull between two live nodes
 // succeeds. deliver returns the copies that arrive, per live node.
-func (e *epidemic) deliver(informed, push, pull float64) (copies float64) {
+func (e *epidemic) deliver(senders, push, pull float64) (copies float64) {
 	degree := float64(e.Degree)
-	pushPerPeer := informed * push / degree
-	pullPerPeer := informed * pull / degree
+	pushPerPeer := senders * push / degree
+	pullPerPeer := senders * pull / degree
 
 	nodesBefore, endsBefore := e.nodes.missedShare(), e.ends.missedShare()
 	copies = e.nodes.deliver(pushPerPeer, pullPerPeer)
@@ -115,9 +116,9 @@ type groups struct {
 	missed   []float64 // missed[i] is the fraction of group i that lacks the message
 }
 
-// newGroups returns groups with binomially distributed sizes, without the negligible tails of the distribution. Each
-// node has the given number of peers, of which each is alive with the chance alive. The fraction missed of each group
-// lacks the message.
+// newGroups returns groups with binomially distributed sizes, without the negligible tails of the distribution. peers
+// is the number of peers of each node, and alive is the chance that a peer is alive. missed is the fraction of each
+// group that lacks the message.
 func newGroups(peers int, alive, missed float64) groups {
 	g := groups{minPeers: peers}
 	for k := range peers + 1 {

@@ -110,7 +110,7 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 	c := e.newCourse()
 	for settled := false; !settled; {
 		// Mongering alone may stall until the next reconciliation, so only a whole period shows convergence.
-		before := c
+		beforePeriod := c
 		for round := 1; round <= period; round++ {
 			cost.Payload += n.Living * e.hot * n.Alive    // the pushes
 			cost.Control += n.Living * e.hot * n.passes() // the feedback
@@ -124,7 +124,7 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 			c.add(e.missed())
 		}
 
-		settled = before.settlesAt(e.missed())
+		settled = beforePeriod.settlesAt(e.missed())
 	}
 
 	cost.Rounds = c.rounds()
@@ -151,7 +151,8 @@ func (c *course) add(missed float64) (settled bool) {
 func (c course) settlesAt(next float64) bool {
 	last := c.residue()
 
-	// At the very start, the changes are small too. So they count only once more than two nodes have the message.
+	// A tiny change means that the spread has stalled. But the changes are also tiny at the very start, so the test
+	// applies only once more than two nodes have the message.
 	hasSpread := last < 1-2/c.living
 	hasStalled := hasSpread && last-next < 1e-12*last
 	hasReachedAll := next*c.living < 1e-15

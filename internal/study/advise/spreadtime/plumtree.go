@@ -19,8 +19,8 @@ const (
 	maxTicks   = 1000 * ticksPerRound
 )
 
-// Plumtree returns the rounds of a message in a tree that an earlier message has built, including the time that
-// nodes wait before they request a lost copy. The result is too high if most runs miss some nodes.
+// Plumtree returns the number of rounds that a message takes in a tree that an earlier message has built. This includes
+// the time that nodes wait before they request a lost copy. The result is too high if most runs miss some nodes.
 func (n Network) Plumtree() float64 {
 	c := n.forward(n.Degree)
 	if n.Loss == 0 {
@@ -122,8 +122,9 @@ func (t *tree) advance(delay int) {
 		l.announced = append(l.announced, l.silent-silent)
 		l.silent = silent
 
-		// The node lacks the message if neither its parent nor a request has delivered it. No request has if no
-		// announcement has arrived, or if the first one arrived at some delay and all requests since are unanswered.
+		// The node lacks the message if neither its parent nor a request has delivered it. notGrafted is the chance
+		// that no request has delivered it. There are two cases: no announcement has arrived, or an announcement has
+		// arrived but all requests since then are unanswered.
 		notGrafted := silent
 		for at, chance := range l.announced {
 			notGrafted += chance * t.unanswered[delay-at]
@@ -162,8 +163,9 @@ func requests(ticks, announcers int) (sent int) {
 // waiting returns the chance that a node at depth h is still waiting for a message that its parent has. The node's
 // descendants wait too, but they are not counted, because their waits depend on this one.
 func (t *tree) waiting(h, delay int) float64 {
-	// onlyParentHas returns the chance that the parent has the message and the node does not. Of all cases in which
-	// nothing arrives from the parent, it keeps those in which the parent has the message and its copy is lost.
+	// onlyParentHas returns the chance that the parent has the message and the node does not. Nothing arrives from the
+	// parent if the parent lacks the message, or if the parent's copy is lost. The result is the part of missed that
+	// falls to the second case.
 	onlyParentHas := func(missed, parentMissed float64) float64 {
 		return missed * t.loss * (1 - parentMissed) / t.notFrom(parentMissed)
 	}

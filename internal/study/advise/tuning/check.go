@@ -155,8 +155,8 @@ func (c checker) runs(length float64, least, most int) int {
 func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 	words := []string{"--fault", "crash 1 node at 0s"}
 
-	// A run ends when all nodes know of the crash. Without --until, it may end earlier, after 100 periods or an hour.
-	// So set --until if the expected time exceeds half of either limit.
+	// A run should last until all nodes know of the crash, but by default it stops after 100 periods or an hour at the
+	// latest. Extend it with --until if the expected detection time exceeds half of that limit.
 	defaultLimit := min(100*c.period, 3600)
 	if expected := c.detectionTime(); expected > defaultLimit/2 {
 		words = append(words, "--until", wholeSeconds(2*expected))
@@ -179,7 +179,8 @@ func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 }
 
 // idle counts the false alarms in a network without faults. The warm-up lasts one suspicion timeout, because no
-// suspicion can expire earlier. If somewhat longer runs can confirm the goal, idle extends the runs.
+// suspicion can expire earlier. goal is the highest acceptable number of false alarms per node and hour. If the budget
+// makes the runs somewhat too short to confirm the goal, idle extends them.
 func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
 	const (
 		hour         = 3600 // in seconds, like all times here
@@ -191,7 +192,7 @@ func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
 	affordable := c.budget / idleRuns / c.workRate // the length of a run with its warm-up
 	length := max(affordable-settle, settle)
 
-	// Runs of the needed length confirm the goal if they have no false alarm. Without a goal, the length is infinite.
+	// needed is the length at which runs without any false alarm confirm the goal. It is +Inf if there is no goal (0).
 	neededNodeSeconds := hour * upperCount(0) / goal
 	needed := neededNodeSeconds / idleRuns / c.nodes
 	if needed < maxExtension*length {
@@ -219,11 +220,12 @@ func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
 // upperCount returns the upper bound, with 95 % confidence, of the mean of a Poisson distributed count.
 func upperCount(count float64) float64 { return distuv.Gamma{Alpha: count + 1, Beta: 1}.Quantile(0.95) }
 
-// shorterPause is the fraction of a predicted pause that is trusted after its check has failed.
+// shorterPause scales down a predicted pause that nodes did not survive in the check.
 const shorterPause = 0.8
 
-// longestSurvivedPause checks the predicted pause. If nodes do not survive it, the function checks one shorter pause:
-// the goal if that is shorter, and otherwise a fraction of the prediction.
+// longestSurvivedPause checks whether nodes survive the predicted pause. If they do not, it checks one shorter pause,
+// and returns that check even if it fails too. The shorter pause is the goal if the goal is below the prediction, and
+// otherwise a fraction of the prediction.
 func (c checker) longestSurvivedPause(ctx context.Context, predictedMS, goalMS float64) (PauseCheck, error) {
 	check, err := c.pause(ctx, predictedMS)
 	if err != nil || check.passed() {
@@ -254,8 +256,8 @@ func (c checker) pause(ctx context.Context, ms float64) (PauseCheck, error) {
 	return check, err
 }
 
-// simulate runs the settings with further arguments of gossip simulate. what names the simulation in errors and in
-// progress reports.
+// simulate runs gossip simulate with the checker's settings and the extra arguments in more. The argument what names
+// the simulation in errors and in progress reports.
 func (c checker) simulate(ctx context.Context, what string, runs int, more []string, metrics ...string) (
 	Simulation, []experiment.Run, error) {
 	runWords := []string{

@@ -97,10 +97,10 @@ func (n *network) incidentLength(seed uint64) (time.Duration, error) {
 	return cmp.Or(until, lastEnd), nil
 }
 
-// replay counts the false alarms that the incident causes with the given settings. If givesUp is true, it fails with
-// errFlapped at the first false alarm about a healthy member.
-func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*IncidentCheck, error) {
-	simulation, runs, err := r.simulate(ctx, s, givesUp)
+// replay counts the false alarms that the incident causes with the given settings. If stopsAtFlap is true, it fails
+// with errFlapped at the first false alarm about a healthy member.
+func (r *replayer) replay(ctx context.Context, s Settings, stopsAtFlap bool) (*IncidentCheck, error) {
+	simulation, runs, err := r.simulate(ctx, s, stopsAtFlap)
 
 	check := &IncidentCheck{Simulation: simulation, Bandwidth: sumOf(runs, "member_bandwidth") / float64(r.runs)}
 	for _, run := range runs {
@@ -117,8 +117,9 @@ func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*Incid
 
 // simulate makes the runs of a replay. Each run outlasts the incident by one suspicion timeout, so that settings
 // cannot pass by only postponing a false alarm.
-func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simulation, []experiment.Run, error) {
-	what := "the incident" // names the runs; other settings are named by their changes, without the prefix "swim_"
+func (r *replayer) simulate(ctx context.Context, s Settings, stopsAtFlap bool) (Simulation, []experiment.Run, error) {
+	// what names the runs. Settings other than the starting point are named by their changes, without "swim_".
+	what := "the incident"
 	if s != r.net.start {
 		prefix := fullName("")
 		what = strings.ReplaceAll(s.changeText(r.net.start), prefix, "")
@@ -126,9 +127,10 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 
 	c := r.net.newChecker(s, r.net.nodes, r.options)
 	c.makeRun = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-		cfg.EndsAtHealthyAlarm = givesUp
+		cfg.EndsAtHealthyAlarm = stopsAtFlap
 		run.Result, err = w.Run(ctx, cfg)
-		if givesUp && slices.ContainsFunc(run.Flaps, func(f sim.Flap) bool { return !f.IsAffected }) {
+		isAboutHealthy := func(f sim.Flap) bool { return !f.IsAffected }
+		if stopsAtFlap && slices.ContainsFunc(run.Flaps, isAboutHealthy) {
 			err = errFlapped
 		}
 		return run, err
@@ -139,8 +141,9 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 	return c.simulate(ctx, what, r.runs, words, "false_alarms", "member_bandwidth")
 }
 
-// remedies returns the settings to try against an incident. The first is base, which meets the other goals. The rest
-// multiply one or more of four settings that Consul has, and are sorted with the least change first.
+// remedies returns the settings to try against an incident. The first remedy is base itself, which meets the other
+// goals. Each other remedy multiplies one or more of four settings that Consul has: the suspicion multiplier, the
+// interval, the retransmissions and the fanout. These remedies are sorted with the least change first.
 func (n *network) remedies(base Settings) []Settings {
 	all := []Settings{base}
 
@@ -185,8 +188,9 @@ func scaleUp(value int, factor float64, limit int) int {
 	return max(value, min(scaled, limit))
 }
 
-// searchIncident replays the incident, and sets Recommended to the first remedy that also meets the other goals. It
-// runs after the search for these goals, and starts from the result of that search.
+// searchIncident replays the incident, and sets Recommended to the first remedy that causes no false alarm about a
+// healthy member and meets the other goals. The search for the other goals must have run, because the remedies are
+// based on its result.
 func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Settings) (Result, error)) (err error) {
 	n := r.net
 	base := a.final().Settings
@@ -222,9 +226,13 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Se
 
 		result, err := assess(s)
 		result.Incident = check
-		if err != nil || result.acceptable() {
+		if err != nil {
 			a.Recommended = &result
 			return err
+		}
+		if result.acceptable() {
+			a.Recommended = &result
+			return nil
 		}
 		a.Rejected = append(a.Rejected, result)
 	}

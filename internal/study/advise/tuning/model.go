@@ -16,7 +16,8 @@ type Prediction struct {
 	Packets         float64 `json:"packets"`          // per node and second
 }
 
-// A node counts as surviving pauses of some length if at least the fraction pauseSurvival of them cause no false alarm.
+// pauseSurvival defines when a node survives pauses of a given length: at least this fraction of the pauses must cause
+// no false alarm.
 const pauseSurvival = 0.95
 
 // model has the formulas for one combination of settings in a network. Its times are in seconds, and its rates are per
@@ -53,8 +54,8 @@ func (m model) predict() Prediction {
 	}
 }
 
-// confirmations returns how many other nodes must confirm a suspicion to reduce its timeout to the minimum. memberlist
-// wants 2 fewer than the suspicion multiplier, or none if the network has too few nodes for that.
+// confirmations returns how many other nodes must confirm a suspicion to reduce its timeout to the minimum. In
+// memberlist, that is the suspicion multiplier minus 2, or 0 if the network does not have so many other nodes.
 func (m model) confirmations() float64 {
 	wanted := float64(m.Suspicion - 2)
 	others := m.nodes - 2 // all nodes except the suspect and the node that suspects it
@@ -137,8 +138,8 @@ func (m model) suspicionRate() float64 {
 	rest := m.Interval - m.Timeout
 
 	// The probe over TCP takes two round trips, one to connect and one to ask, so a round trip must be shorter than
-	// rest/2. fastEnough is the fraction of the round trips that are. Answered adds the effect of loss. It gets a round
-	// trip that is short enough, because it would otherwise return 0 even if some round trips are fast.
+	// rest/2. fastEnough is the fraction of such round trips, and tcp.Answered adds the effect of loss. RoundTrip is
+	// capped below rest/2, because Answered would return 0 for a longer mean, even if some round trips are fast enough.
 	fastEnough := fractionBelow(m.net.direct, rest/2)
 	tcp := link.TCP{
 		Loss:       1 - m.arrival,

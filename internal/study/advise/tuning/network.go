@@ -24,7 +24,7 @@ import (
 // network is the network of a question, with a sample of its latencies.
 type network struct {
 	question Question
-	sweep    *scenario.Sweep // the scenario with the settings in start; only variants of it are run
+	sweep    *scenario.Sweep // the scenario with the settings of the field start; only its variants are run
 	setup    *scenario.Setup // the only setup in sweep
 	nodes    int
 	preset   Settings // the settings of the preset, without Question.Params
@@ -97,8 +97,8 @@ func (q Question) presetWords() []string {
 	return append(words, flagWords(q.Network)...)
 }
 
-// checkNetworkFlags refuses the flags that need another topology. gossip simulate would refuse them too, but its hint
-// would be to change the topology.
+// checkNetworkFlags refuses the flags that do not work with the default topology of presetWords. gossip simulate would
+// refuse them too, but its hint would be to change the topology.
 func checkNetworkFlags(given []param.Setting) error {
 	flags := param.ByName(given)
 	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source.NeedsGraphFile() {

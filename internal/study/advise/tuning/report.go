@@ -192,7 +192,7 @@ func (c CrashCheck) meanText() string {
 	if c.Detected == 0 {
 		return "never"
 	}
-	if c.CI95MS == 0 { // too few runs have detected the crash, or all at the same time
+	if c.CI95MS == 0 { // too few runs have detected the crash, or all runs have the same detection time
 		return timeText(c.MeanMS)
 	}
 	return timeText(c.MeanMS) + " ±" + timeText(c.CI95MS)

@@ -63,8 +63,8 @@ func (n *network) candidates() (all []*candidate) {
 	return all
 }
 
-// vary returns the settings, followed by copies of them in which one field is changed. Each element gets a copy for
-// each of the values, except for the value that its field already has.
+// vary returns the settings, followed by variants of them that differ in one field. Each element of settings gets one
+// variant for each of the values, except for the value that the element already has.
 func vary[T comparable](settings []Settings, field func(*Settings) *T, values []T) []Settings {
 	for _, s := range settings { // s is a copy, and the loop does not visit the appended elements
 		old := *field(&s)
@@ -85,7 +85,8 @@ func between(low, high int) (numbers []int) {
 	return numbers
 }
 
-// intervals returns the given period, followed by round periods from minInterval to maxInterval.
+// intervals returns the given interval, followed by round values such as 1.2 s or 15 s, from minInterval to
+// maxInterval.
 func intervals(given time.Duration) []time.Duration {
 	all := []time.Duration{given}
 	for decade := minInterval; decade < maxInterval; decade *= 10 {
@@ -98,18 +99,17 @@ func intervals(given time.Duration) []time.Duration {
 	return all
 }
 
-// timeoutFor returns the probe timeout for a period. It keeps the timeout of the starting point if that fits the round
-// trips and is not too large a fraction of the period. The limit is one half, or the fraction at the starting point if
-// that is larger. Otherwise it returns about half of the period.
+// timeoutFor returns the probe timeout for a probe interval. It keeps the timeout of n.start if that timeout fits the
+// round trips and takes at most maxFraction of the interval. Otherwise it returns about half of the interval.
 func (n *network) timeoutFor(interval time.Duration) time.Duration {
 	s := n.start
-	maxFraction := max(0.5, s.Timeout.Seconds()/s.Interval.Seconds())
+	maxFraction := max(0.5, s.Timeout.Seconds()/s.Interval.Seconds()) // one half, unless n.start already exceeds that
 	s.Interval = interval
 	if n.fits(s) && s.Timeout.Seconds()/interval.Seconds() <= maxFraction {
 		return s.Timeout
 	}
 
-	// The rest of the period must exceed the two round trips of an indirect probe, so leave a millisecond more.
+	// The rest of the interval must exceed the two round trips of an indirect probe. The millisecond is that excess.
 	maxTimeout := interval - 2*n.longestRoundTrip - time.Millisecond
 	timeout := min(interval/2, maxTimeout)
 
@@ -123,7 +123,7 @@ func (n *network) timeoutFor(interval time.Duration) time.Duration {
 
 // rankOf says how undesirable the change from start to s is. Ranks are compared element by element:
 //
-//   - rank[0] is 1 if the change needs a setting that Consul lacks.
+//   - rank[0] is 1 if Indirect changes, because Consul cannot set it.
 //   - rank[1] is 1 if the change gives up Lifeguard's confirmations.
 //   - rank[2] is the number of changed settings.
 //   - rank[3] measures how far these settings move.
@@ -196,7 +196,7 @@ func closest(candidates []*candidate, t Targets) Settings {
 		best := slices.MinFunc(candidates, func(a, b *candidate) int { return cmp.Compare(shortfall(a), shortfall(b)) })
 
 		limit := shortfall(best)
-		if limit > 1 { // if some candidate meets the goal, the others must meet it too
+		if limit > 1 { // the tolerance applies only if no candidate meets the goal
 			limit *= tolerance
 		}
 		candidates = slices.DeleteFunc(candidates, func(c *candidate) bool { return shortfall(c) > limit })

@@ -81,8 +81,7 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	}
 
 	switch {
-	case !a.hasGoals():
-	// There is nothing to recommend.
+	case !a.hasGoals(): // there is nothing to recommend
 	case a.Start.acceptable():
 		a.Recommended = new(a.Start)
 	default:
@@ -190,20 +189,21 @@ func (a *Advice) describeChanges() error {
 		return err
 	}
 
-	final := a.final().Settings
-	a.Changes = final.changesFrom(a.Start.Settings)
+	final := a.final()
+	a.Changes = final.Settings.changesFrom(a.Start.Settings)
 	a.Warnings = []string{}
 	if !a.Start.Fits {
 		a.Warnings = append(a.Warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
 			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
 			timeText(a.RoundTripMS), a.Start.Settings.value("timeout"), a.Start.Settings.value("interval")))
 	}
-	if final.Suspicion < lifeguardFrom {
+	if final.Settings.Suspicion < lifeguardFrom {
 		a.Warnings = append(a.Warnings, fmt.Sprintf("With a suspicion multiplier below %d, memberlist waits for no "+
 			"confirmations, so one overloaded node can get healthy members declared dead.", lifeguardFrom))
 	}
-	// Only a refutation lets a node survive a pause that is longer than the period; see model.longestPause.
-	if a.final().Predicted.PauseMS <= text.Milliseconds(final.Interval) {
+	// If refutations are reliable, a node survives a pause that is longer than the probe interval. So a shorter
+	// prediction means that they are not; see model.longestPause.
+	if final.Predicted.PauseMS <= text.Milliseconds(final.Settings.Interval) {
 		a.Warnings = append(a.Warnings, "Refutations often fail to reach all nodes in time, so any pause that causes "+
 			"a suspicion risks a false alarm. More retransmissions (swim_retransmit) reduce that risk.")
 	}
@@ -211,7 +211,7 @@ func (a *Advice) describeChanges() error {
 	if len(a.Changes) == 0 {
 		return nil
 	}
-	inConsul := final.changesFrom(defaults)
+	inConsul := final.Settings.changesFrom(defaults)
 	a.ConsulConfig = consulConfig(pool, inConsul)
 	for _, c := range inConsul {
 		if c.Consul == "" {

@@ -79,8 +79,8 @@ func (r *Result) judge(t Targets, nodes int) {
 		alarms.shown = c.Idle.FalseAlarmsHigh <= t.FalseAlarms
 		alarms.refuted = c.Idle.FalseAlarms > t.FalseAlarms
 
-		// If the simulated pause is shorter than both the goal and the prediction, the predicted pause has failed; see
-		// longestSurvivedPause.
+		// The check tries the predicted pause first, and a shorter pause only if that fails; see longestSurvivedPause.
+		// So a passed check still refutes the goal if its pause is shorter than both the prediction and the goal.
 		pause.shown = c.Pause.passed() && c.Pause.PauseMS >= t.PauseMS
 		pause.refuted = !c.Pause.passed() || c.Pause.PauseMS < min(t.PauseMS, c.Predicted.PauseMS)
 	}
@@ -95,8 +95,9 @@ func (r *Result) judge(t Targets, nodes int) {
 // detectScale returns the factor by which detection takes longer in the whole network than in the simulated network.
 func (r Result) detectScale() float64 { return r.Predicted.DetectMS / r.Check.Predicted.DetectMS }
 
-// tighten returns the targets for the next search, after a check has failed although its prediction met the targets.
-// Each missed target becomes stricter than that prediction, by at least as much as the check fell short.
+// tighten returns the targets for the next search. The prediction of r has met the current targets, but the check of r
+// has missed some of the user's goals. For each missed goal, the new target is stricter than the prediction of r, by at
+// least as much as the check fell short.
 func (r Result) tighten(targets, goals Targets) Targets {
 	const margin = 0.97 // makes the target for the detection time another 3 % stricter
 	p, c := r.Predicted, r.Check
