@@ -23,8 +23,8 @@ type Change struct {
 func Apply(settings url.Values, c Change) (_ url.Values, notes []string, err error) {
 	changed, flag := change(settings, c)
 
-	// If the second run differs from the first only in its protocol, it has to follow the change of the first run. So
-	// its settings are derived again.
+	// A second run that differs from the first only in its protocol must follow the change of the first run. So the
+	// settings of the second run are derived again.
 	compared := comparedProtocol(settings)
 	if c.Name == "protocol" && c.Value == compared { // the two runs swap their protocols
 		compared = protocolOf(settings)
@@ -147,7 +147,7 @@ func withPreset(settings url.Values, name string) url.Values {
 		delete(changed, "latency")
 	}
 
-	if preset.Flag("protocol") == "" { // the preset has only a membership; a periodic protocol works with any
+	if preset.Flag("protocol") == "" { // the preset has only a membership; periodic protocols suit every membership
 		changed.Set("protocol", catalog.DefaultPeriodicProtocol)
 	}
 
@@ -205,7 +205,8 @@ func withMembership(settings url.Values, name string) url.Values {
 	return changed
 }
 
-// withMembershipFlag sets the flag membership, or removes it if static is both the choice and the default.
+// withMembershipFlag sets the flag "membership". If name is static and the preset sets no membership, it removes the
+// flag instead, because static is then the default.
 func withMembershipFlag(settings url.Values, name string) url.Values {
 	if name == catalog.Static && presetOf(settings).Flag("membership") == "" {
 		return without(settings, "membership")
@@ -225,9 +226,9 @@ func withCrash(settings url.Values) url.Values {
 	return crashed
 }
 
-// withUsualTopology replaces a random graph that is too sparse for a protocol by the protocol's usual topology, which
-// is the topology that it is designed for. A graph is too sparse if it has less than half of the protocol's usual
-// degree, or if the protocol multicasts to all nodes.
+// withUsualTopology gives a protocol the topology that it is designed for, if the current topology is a random graph
+// that is too sparse. A graph is too sparse if its degree is less than half of the protocol's usual degree. For a
+// protocol that multicasts to all nodes, every random graph is too sparse.
 func withUsualTopology(settings url.Values, protocol string) url.Values {
 	degree, err := strconv.Atoi(strings.TrimPrefix(settings.Get("topology"), topology.Random+" "))
 	isRandomGraph := err == nil // the topology has the form "random DEGREE"
@@ -244,8 +245,8 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 	return with(settings, "topology", strings.Join(args, " "))
 }
 
-// withoutUsualTopology undoes withUsualTopology for the protocol of the first run, because most other protocols would
-// be hard to follow on such a dense graph. It changes nothing if there is a second run.
+// withoutUsualTopology undoes withUsualTopology for the protocol of the first run. The usual topology is dense, and
+// most other protocols would be hard to follow on it. If there is a second run, nothing changes.
 func withoutUsualTopology(settings url.Values) url.Values {
 	// The topology is the usual one if withUsualTopology would choose it in place of a sparse graph.
 	sparse := with(settings, "topology", topology.Random+" 4")

@@ -43,8 +43,8 @@ func (d describer) comparisonMenu() Control {
 		query := url.Values{key: {value}}.Encode()
 		changed := withComparison(d.settings, query)
 
-		// The chosen option gets currentQuery as its value, because the value of the menu must match an option. That
-		// query can have further settings, which withComparison has added.
+		// The value of the menu is currentQuery, and it must equal the value of an option. So the chosen option gets
+		// currentQuery instead of query. The two differ if withComparison has added settings to the second run.
 		isChosen := current.Has(key) && current.Get(key) == value && areEqual(changed, d.settings)
 		if isChosen {
 			options = append(options, Option{Value: currentQuery, Label: label, Doc: doc})
@@ -74,8 +74,9 @@ func (d describer) comparisonMenu() Control {
 	return newMenu(comparison, "Compare with", currentQuery, options)
 }
 
-// withComparison replaces the settings of the second run by the settings in a query. If the query sets a protocol,
-// the second run inherits neither the parameters of the first run's protocol, nor a membership that it cannot use.
+// withComparison replaces the settings of the second run by the settings in a query. If the query sets a protocol, the
+// second run does not inherit the parameters of the first run's protocol. It inherits the membership only if its own
+// protocol can use that membership.
 func withComparison(settings url.Values, query string) url.Values {
 	changed := leftOnly(settings)
 	second, _ := url.ParseQuery(query) // an invalid query means no second run

@@ -19,8 +19,8 @@ var latestFile struct {
 
 // graphsFor returns the cache of graphs to use for a run. If the run's topology is the file that was used last, and
 // that file has not changed, it returns the cache in latestFile. Otherwise it returns an empty cache.
-func graphsFor(side url.Values) *scenario.Graphs {
-	words := scenario.SplitTopology(side.Get("topology"))
+func graphsFor(runSettings url.Values) *scenario.Graphs {
+	words := scenario.SplitTopology(runSettings.Get("topology"))
 	if len(words) != 2 || words[0] != topology.File {
 		return new(scenario.Graphs)
 	}

@@ -88,13 +88,15 @@ func sizeOf(settings url.Values) int {
 	return n
 }
 
-// withSize sets the number of nodes to n. If the topology does not allow n, it takes the nearest allowed number within
-// 25% of n. If there is none, it lowers the parameter of the topology instead. As a last resort, it takes the nearest
-// allowed number, however far from n.
+// withSize sets the number of nodes to n. If the topology does not allow n, it takes the first of these that exists:
+//
+//  1. the nearest allowed number within 25% of n,
+//  2. n, with a lower parameter of the topology,
+//  3. the nearest allowed number, however far from n.
 func withSize(settings url.Values, n int) url.Values {
 	changed := with(settings, "num-nodes", strconv.Itoa(n))
 
-	// If the topology allows n, there are no alternatives, and each of the three steps leaves the settings as they are.
+	// If the topology allows n, there are no alternatives, and changed is returned as it is.
 	for _, spec := range alternatives(changed) {
 		isClose := 4*distance(spec.N, n) <= n // within 25%
 		if spec.N != n && isClose {

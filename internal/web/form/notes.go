@@ -44,10 +44,11 @@ func describeChanges(before, after url.Values, changedByUser string) (notes []st
 		note(RightPrefix, "Removed the second run, which is impossible with this choice.")
 	}
 
-	// The removal of these settings is expected, or is covered by a note above.
-	expected := append(graphFlags(), "fault", "param", "relays", "rate", "membership", "topology")
+	// Other removed settings get a general note. The settings in needNoNote do not, because their removal is expected
+	// or is covered by a note above.
+	needNoNote := append(graphFlags(), "fault", "param", "relays", "rate", "membership", "topology")
 	for _, name := range flagNames(leftOnly(before)) {
-		if !after.Has(name) && !slices.Contains(expected, name) {
+		if !after.Has(name) && !slices.Contains(needNoNote, name) {
 			note(name, "Removed the setting %s, which no longer applies.", name)
 		}
 	}

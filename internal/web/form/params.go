@@ -71,7 +71,7 @@ func (d describer) paramControl(p param.Param, value string) Control {
 
 // controlDoc returns the line that explains the control of a parameter: the first clause of the parameter's
 // documentation. If that clause has the form "subject: list of choices", the explanation of the current choice
-// replaces the list. A single word such as "both" does not, because it makes sense only next to the other choices.
+// replaces the list. The list stays if that explanation is a single word such as "both", which makes no sense alone.
 func controlDoc(paramDoc, currentChoiceDoc string) string {
 	firstClause, _, _ := strings.Cut(paramDoc, "; ")
 	hasSeveralWords := strings.Contains(currentChoiceDoc, " ")
@@ -151,8 +151,8 @@ func withParams(settings url.Values, given map[string]string) url.Values {
 	return with(settings, "param", texts...)
 }
 
-// withParam sets a parameter of the first run. It removes the other parameters that apply only if this parameter has
-// a different value. If the value is the default, the parameter is left out of the settings.
+// withParam sets a parameter of the first run. If the value is the default, the parameter is left out of the settings.
+// Other parameters may need this one to have a certain value; withParam removes those whose need is no longer met.
 func withParam(settings url.Values, name, value string) url.Values {
 	given := givenParams(settings)
 	for _, p := range declaredParams(settings) {

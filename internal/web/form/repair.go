@@ -82,7 +82,7 @@ func addWhatFits(settings, rest url.Values) url.Values {
 		}
 	}
 
-	// Combine the settings of the second run, which are the others in rest, with the settings accepted so far.
+	// names has the settings of the first run, so the other settings in rest belong to the second run. Try to add them.
 	bothRuns := without(rest, names...)
 	maps.Copy(bothRuns, settings)
 	if Check(bothRuns) == nil {

@@ -17,14 +17,14 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// measurements holds the results of a lesson's step by name. It has the metrics of the run. If the run writes values to
-// keys, it also has a name such as "drink=tea" for each value, with the fraction of the nodes that end with that
-// value. If the step shows a second run beside the first, the names of its results begin with form.RightPrefix.
+// measurements holds the results of a lesson's step by name. Most names are metrics of the run. A name such as
+// "drink=tea" stands for the fraction of the nodes that end with the value tea for the key drink; there is one for each
+// written value. If the step shows a second run beside the first, the names for that run begin with form.RightPrefix.
 type measurements map[string]float64
 
-// measure makes the given number of runs for each side. It returns the measurements of the first of these runs, which
-// is the run that the page shows, and the means over all runs. The fractions for written values are not averaged:
-// both results have the fractions of the shown run.
+// measure makes the given number of runs for each side of the page; sides holds their settings. It returns the
+// measurements of the first run of each side, which the page shows, and the means over all runs. The fractions for
+// written values are not averaged: mean has the same fractions as shown.
 func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {

@@ -77,8 +77,8 @@ func parseLesson(path, content string) (Lesson, error) {
 			WithHint(`a lesson is a TOML file: put text in "quotes", or in """three""" if it has several lines`)
 	}
 
-	// The keys are checked in a generic table first, because the decoder would report a wrong type with the wrong
-	// line: the line of the last step that has the key.
+	// Check the keys in the generic table before decoding into a Lesson. For a value of the wrong type, the decoder
+	// would report the line in the last step that has the key, which need not be the step with the mistake.
 	if err := checkKeys(path, table, lessonKeys); err != nil {
 		return Lesson{}, err
 	}
@@ -203,7 +203,8 @@ func (s *lessonStep) checkForm() error {
 		return s.checkAnswers()
 	}
 
-	hasPartsOfQuestion := s.Question != "" || len(s.Answers) > 0 || s.Right != 0 // the question may be only spaces
+	// Question is blank here. If it consists of spaces, it still shows that the author meant to ask a question.
+	hasPartsOfQuestion := s.Question != "" || len(s.Answers) > 0 || s.Right != 0
 	switch {
 	case hasPartsOfQuestion:
 		return missingKey("question", stepKeys)

@@ -95,8 +95,8 @@ func unknownSetting(name string, known *scenario.Scenario) error {
 	return problem.Usagef("unknown setting %q", text.Excerpt(name, 40)).WithHint(hint)
 }
 
-// withAbsolutePath returns a value in which the path of a file, if it has one, is replaced by the result of findBeside.
-// The value belongs to flag or, if flag is nil, to the topology.
+// withAbsolutePath makes the path in a value absolute, using findBeside. A value that names no file is returned
+// unchanged. flag is the flag that has the value, or nil if the value is the topology.
 func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 	if flag == nil {
 		if words := scenario.SplitTopology(value); len(words) == 2 && words[0] == topology.File {
@@ -119,7 +119,7 @@ func findBeside(dir, path string) string {
 		return path
 	}
 
-	// The paths are concatenated, because filepath.Join would remove "..", which is wrong after a symbolic link.
+	// Concatenate the paths. filepath.Join would simplify "link/..", which is wrong if link is a symbolic link.
 	isInDir, isInWorkingDir := exists(dir+path), exists(path)
 	if isInDir || !isInWorkingDir {
 		path = dir + path
@@ -149,7 +149,7 @@ func AddPageDefaults(settings url.Values) {
 		delete(defaults, "topology")
 	}
 
-	// The default protocol needs standing links, which some memberships do not have.
+	// dedup needs standing links. With a membership that has none, the default is another protocol.
 	membership := cmp.Or(settings.Get("membership"), preset.Flag("membership"))
 	for _, info := range catalog.Memberships() {
 		setup, _ := info.Setup(nil) // the default parameters are valid

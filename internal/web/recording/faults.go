@@ -18,8 +18,8 @@ const (
 	maxFaultText = 60 // characters
 )
 
-// maxPairedNodes limits the listing of cut links if the membership has a full view. Every pair of nodes is then a link,
-// so the cut links are listed only for networks of at most this many nodes.
+// maxPairedNodes is the size of the largest network with a full view for which a recording lists the cut links. With a
+// full view, every pair of nodes is a link.
 const maxPairedNodes = 64
 
 // never is the end of a fault that does not end.
@@ -30,7 +30,7 @@ type simulatedFault struct {
 	Text  string `json:"text"`
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"`    // nil if it does not end
-	Nodes []int  `json:"nodes,omitempty"` // the affected nodes; empty for a fault of links
+	Nodes []int  `json:"nodes,omitempty"` // the indexes of the affected nodes; empty for a fault of links
 	Cut   []int  `json:"cut,omitempty"`   // the cut links, as a flat list: sender, receiver, sender, receiver, ...
 }
 

@@ -90,7 +90,7 @@ func newTraceRecorder(h trace.Header) (*traceRecorder, error) {
 	r.Protocol = h.Protocol
 	if r.round > 0 {
 		r.Round = roundLength
-		r.lastLatency = 0 // all times are whole rounds, and initialLatency is not
+		r.lastLatency = 0 // replaces initialLatency, which is not a whole number of rounds
 	}
 	r.SetGraph(graph, spec)
 	r.SetAudience(h.Byzantine, h.Subscribers)
@@ -219,8 +219,8 @@ func (r *traceRecorder) addMessage(record *trace.ParsedRecord, origin int, at in
 	}
 }
 
-// addKeyChange adds the new value of a key. If a peer sent that value, the packet that arrived last becomes the first
-// copy of the value.
+// addKeyChange adds the new value of a key. If a peer sent that value, it came in the packet that arrived last, so that
+// packet is marked as the first copy of the value.
 func (r *traceRecorder) addKeyChange(record *trace.ParsedRecord, node, peer int, at int64) {
 	label := text.KeyValue(record.Key, record.ValueKind, record.Text)
 	message := r.AddValue(r.held, node, peer, at, record.Key, label)

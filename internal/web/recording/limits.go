@@ -26,8 +26,8 @@ type fullError struct {
 
 func (e fullError) Error() string { return fmt.Sprintf("the run has too many %s to show", e.things) }
 
-// note explains why the recording ends early. at is the time in the run at which it ends, and round is 0 if the run
-// has no rounds.
+// note explains why the recording ends early. at is the time in the run at which the recording ends. round is the
+// length of a round, or 0 if the run has no rounds.
 func (e fullError) note(at, round time.Duration) string {
 	end := at.Round(100 * time.Microsecond).String()
 	if round > 0 {

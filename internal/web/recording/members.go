@@ -7,8 +7,8 @@ import (
 
 // Members says what nodes with a membership know of each other, as a list of changes.
 type Members struct {
-	// StandingLinks says that nodes keep links to their peers. Without such links, there are too many peers to draw
-	// for all nodes.
+	// StandingLinks says that nodes keep links to their peers. If they do not, each node has so many peers that the
+	// page cannot draw the peers of all nodes.
 	StandingLinks bool `json:"standing_links"`
 	AllArePeers   bool `json:"all_are_peers"` // all nodes are peers of each other, so no views are listed
 	FullView      bool `json:"full_view"`     // each node tracks the state of every other node
@@ -22,8 +22,8 @@ type Members struct {
 
 	// The following fields are set only in the recording of a trace.
 
-	// By is the node that caused each change: Node itself if it drew the conclusion, the sender of a packet if that
-	// packet told Node of the change, and otherwise -1.
+	// By holds the index of the node that caused each change. If Node drew the conclusion itself, that is Node. If a
+	// packet told Node of the change, it is the sender of the packet. Otherwise it is -1.
 	By     []int      `json:"by,omitempty"`
 	Probes *probeLog  `json:"probes,omitempty"` // nil unless the membership declares probes
 	Phi    *phiLevels `json:"phi,omitempty"`    // nil unless an accrual detector was simulated

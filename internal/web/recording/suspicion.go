@@ -10,8 +10,8 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// suspicionInspector adds what the page needs to explain suspicions, and cannot find in a trace: the suspicion levels
-// (phi) of an accrual detector, and which probes only check a link.
+// suspicionInspector adds two things that a trace lacks, and that the page needs to explain suspicions: the suspicion
+// levels (phi) of an accrual detector, and which probes only check a link.
 type suspicionInspector struct {
 	round    time.Duration // 0 if the run has no rounds
 	detector gossip.Detector

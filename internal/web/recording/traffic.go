@@ -89,8 +89,8 @@ func (r *traceRecorder) receive(key packetKey, at int64, record *trace.ParsedRec
 	}
 }
 
-// lose marks a packet as lost. A packet is lost either when it is sent or when it would arrive. So it is the newest
-// packet with the key if that was just sent, and otherwise the oldest.
+// lose marks a packet with the key as lost. A packet is lost either when it is sent or when it would arrive. If the
+// newest packet was sent at this very time, lose marks that packet. Otherwise it marks the oldest packet.
 func (r *traceRecorder) lose(key packetKey, at int64) {
 	packets := r.inFlight[key]
 	if len(packets) == 0 {
@@ -131,8 +131,8 @@ func (r *traceRecorder) takeOldest(key packetKey) int {
 	return packets[0]
 }
 
-// keepInFlight makes the packets that are still in flight at the end of the recording arrive after that end. The page
-// would otherwise count them as duplicates.
+// keepInFlight makes the packets that are still in flight at the end of the recording arrive after that end. Copies of
+// messages among them still have the kind Duplicate from send, so the page would otherwise count them as duplicates.
 func (r *traceRecorder) keepInFlight() {
 	for _, packets := range r.inFlight {
 		for _, i := range packets {

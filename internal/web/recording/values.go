@@ -6,9 +6,9 @@ import "slices"
 // Recording.Deliveries.
 type HeldValues map[int]map[string]int
 
-// AddValue records that a node has got a value for a key from the node from. text is the value. The page shows each
-// value of a key as a message, which replaces the message of the previous value. AddValue returns the index of that
-// message, or -1 if the node already had the value.
+// AddValue records that node has received the value text for key, and that the sender was from. The page shows each
+// value of a key as a message, which replaces the message of the previous value. AddValue returns the index of the new
+// value's message, or -1 if the node already had the value.
 func (r *Recording) AddValue(held HeldValues, node, from int, at int64, key, text string) int {
 	if delivery, has := held[node][key]; has {
 		previous := r.Deliveries.Message[delivery]
