@@ -68,8 +68,8 @@ func (w *Watchdog) Progress() { w.progress.Add(1) }
 // Run returns the result of work, or an error if the protocol hangs. Go cannot stop a goroutine, so hanging work is
 // abandoned, and its memory is never freed.
 //
-// The work itself must return when ctx ends, and Run waits for that. Only if the protocol is stalled at that time does
-// Run return the error of ctx, without waiting for the whole Limit.
+// When ctx ends, work must return, and Run waits for it. But if Run then finds the protocol stalled, it returns the
+// error of ctx at once, instead of waiting for the whole Limit.
 func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 	// The goroutine of the work reports the header of its stack trace, by which stackOf finds it later.
 	headers := make(chan string, 1)
@@ -133,8 +133,10 @@ var frame = lazyre.New(`(?m)^(\S+)\(.*\)\n\t(.+:\d+)`)
 // this module, and the code in tests. A call counts only if the core has made it, directly or indirectly. That leaves
 // out the user's main function, for example.
 func usersCalls(stack string) string {
+	// The trace lists callees before their callers. So the calls that the core has made are those listed before the
+	// outermost call of the core: calls[:calledByCore].
 	var calls []string
-	calledByCore := 0 // the trace lists callees first, so this many calls come before the core's outermost call
+	calledByCore := 0
 	for _, match := range frame().FindAllStringSubmatch(stack, -1) {
 		function, position := match[1], match[2]
 		isRuntime := strings.HasPrefix(function, "runtime.") || function == "panic"

@@ -2,7 +2,8 @@ package parallel
 
 import "sync"
 
-// Limit is the number of calls that Each makes at the same time. A request to a node takes a socket or two.
+// Limit is the largest number of calls that Each makes at the same time. It bounds the number of open sockets: a call
+// that sends a request to a node takes a socket or two.
 const Limit = 128
 
 // Each calls ask for all elements, at most Limit at the same time, and returns the results in the same order.

@@ -12,13 +12,13 @@ func Or[T ~string](words []T) string { return join(words, " or ") }
 // And joins words: a, b and c.
 func And[T ~string](words []T) string { return join(words, " and ") }
 
-// join puts commas between words, and another separator before the last.
-func join[T ~string](words []T, last string) string {
+// join puts lastSeparator between the last two words, and commas between the others.
+func join[T ~string](words []T, lastSeparator string) string {
 	text := ""
 	for i, word := range words {
 		switch {
 		case i > 0 && i == len(words)-1:
-			text += last
+			text += lastSeparator
 		case i > 0:
 			text += ", "
 		}

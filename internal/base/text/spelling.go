@@ -28,7 +28,7 @@ func foldLetter(r rune) rune {
 }
 
 // Respell corrects the spelling of a word: it returns the first of the names for which SameName is true. It returns the
-// word itself if that is one of the names, or if no name matches.
+// word unchanged if names contains the word exactly, or if no name matches.
 func Respell[T ~string](word T, names []T) T {
 	i := slices.IndexFunc(names, func(name T) bool { return SameName(string(word), string(name)) })
 	if i < 0 || slices.Contains(names, word) {

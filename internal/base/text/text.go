@@ -169,8 +169,8 @@ func OrEmpty[T any](list []T) []T {
 	return list
 }
 
-// WriteError writes an error and its hint, which may be empty. Further lines of the error, such as the end of
-// a log, are indented, so that they do not look like our own.
+// WriteError writes an error and its hint, which may be empty. It indents all lines of the error but the first, so that
+// quoted text, such as the end of a log, does not look like a message of this program.
 func WriteError(w io.Writer, text, hint string) {
 	label := "error: "
 	for line := range strings.Lines(text) {

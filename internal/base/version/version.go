@@ -16,7 +16,7 @@ const Number = "0.1.0"
 // Build describes the build of a program. Its fields are the JSON output of the command "gossip version".
 type Build struct {
 	Version  string `json:"version"`
-	Module   string `json:"module,omitempty"` // see Module; if it is set, Commit refers to that module
+	Module   string `json:"module,omitempty"` // the user's module, if any; Commit then belongs to that module
 	Commit   string `json:"commit,omitempty"` // the commit of the source, if it was built from a repository
 	Modified bool   `json:"modified"`         // the source was changed since that commit
 	Go       string `json:"go"`
