@@ -62,7 +62,8 @@ func requireSameTranscript(t testing.TB, a, b, advice string) {
 	}
 
 	linesA, linesB := strings.Split(a, "\n"), strings.Split(b, "\n")
-	// Only the last line of a transcript is empty. So if one transcript is a prefix of the other, they differ there.
+	// The loop stays in range even if one transcript is a prefix of the other. The shorter one then ends with an empty
+	// line, where the longer one has text.
 	i := 0
 	for linesA[i] == linesB[i] {
 		i++

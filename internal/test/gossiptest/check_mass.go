@@ -108,7 +108,7 @@ func (s *schedule) requireAgreement(component []gossip.NodeID) {
 		return ok && math.Abs(estimate-want) <= 1e-6*max(1, math.Abs(want))
 	}
 	isUnfinished := func(id gossip.NodeID) bool {
-		// A node without reachable peers receives nothing, so it does not settle.
+		// A node that is alone in its component receives nothing, so it is not required to settle.
 		return !agrees(id) || (len(component) > 1 && !s.Node(id).Settled())
 	}
 

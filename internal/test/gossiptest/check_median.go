@@ -2,7 +2,6 @@ package gossiptest
 
 import (
 	"math"
-	"slices"
 
 	"github.com/stretchr/testify/require"
 
@@ -32,10 +31,17 @@ func (s *schedule) requireConsensus(component []gossip.NodeID) {
 		return value
 	}
 	isUnfinished := func(id gossip.NodeID) bool {
-		// A node without reachable peers receives nothing, so it does not settle.
-		return estimate(id) != estimate(component[0]) || (len(component) > 1 && !s.Node(id).Settled())
+		mustSettle := len(component) > 1 // a node without reachable peers receives nothing, so it never settles
+		return estimate(id) != estimate(component[0]) || (mustSettle && !s.Node(id).Settled())
 	}
-	s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, isUnfinished) })
+	s.ElapseUntil(func() bool {
+		for _, id := range component {
+			if isUnfinished(id) {
+				return false
+			}
+		}
+		return true
+	})
 
 	agreed := estimate(component[0])
 	require.True(s.t, agreed >= 1 && agreed == math.Trunc(agreed), "no node had the input %v", agreed)

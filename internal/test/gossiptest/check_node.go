@@ -14,7 +14,7 @@ import (
 
 // singleNodeChecks returns the checks that give events to one node of a protocol, and inspect its actions.
 func singleNodeChecks(row gossip.ProtocolInfo) []check {
-	// A user's protocol is exempt, because these checks are about the core, or about conventions that package protocol
+	// A user's protocol is exempt. These checks test the core, or conventions that the public package gossip/protocol
 	// does not require.
 	if row.IsAdded {
 		return nil
@@ -83,8 +83,8 @@ func foreignPackets() (packets []gossip.Packet) {
 	return packets
 }
 
-// checkForeignKinds checks that a node ignores the packets of other protocols. For a protocol that is not Reliable,
-// that includes a Poke, which asks for a reconciliation.
+// checkForeignKinds checks that a node ignores the packets of other protocols. A protocol that is not Reliable must
+// also ignore a Poke, the request for a reconciliation.
 func checkForeignKinds(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	packets := foreignPackets()
 	if !protocol.Info().Reliable {

@@ -67,7 +67,7 @@ func checkPercentSign(t testing.TB, p param.Param) {
 func checkWrongValues(t testing.TB, s gossip.Selection, p param.Param) {
 	for _, value := range wrongValues(p) {
 		if v, isAllowed := p.Parse(value); isAllowed && v == 0 && p.ZeroIsOff {
-			continue // Min-1 is not wrong if it is 0, and 0 turns the feature off
+			continue // wrongValues includes Min-1, but with ZeroIsOff the value 0 is allowed
 		}
 
 		s.Params = map[string]string{p.Name: value}
@@ -150,8 +150,8 @@ func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, s
 }
 
 // protocolWith returns the protocol with a setting. The setting may contradict the defaults, as an interval above
-// max_interval does. In that case protocolWith also sets the other parameters to their bounds: first one at a time, and
-// then all together.
+// max_interval does. protocolWith then tries each extreme value of each other parameter. Finally it tries all integers
+// and durations at their Min, and all at their Max.
 func protocolWith(s gossip.Selection, params []param.Param, setting param.Setting) (*gossip.Protocol, error) {
 	attempts := []map[string]string{{}} // the first attempt leaves all other parameters at their defaults
 	lowest, highest := map[string]string{}, map[string]string{}

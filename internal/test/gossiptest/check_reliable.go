@@ -12,8 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// reliableChecks returns the checks that a protocol with the goal Reliable cooperates with the core's reconciliation,
-// limits and spares.
+// reliableChecks returns the checks for a protocol with the goal Reliable. They test that the protocol cooperates with
+// the core's reconciliation, limits and spares.
 func reliableChecks() []check {
 	return []check{
 		{"reported losses", checkReportedLosses, seedCounts{quick: 10, total: 10}, onlyDefaults},
@@ -89,7 +89,7 @@ func checkFullNode(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	_, err := n.Node(2).Step(n.Now, publish, nil)
 	assert.Equal(t, gossip.ErrFull, err)
 
-	n.Elapse(15 * time.Second) // after a minute, the nodes forget the first three messages
+	n.Elapse(15 * time.Second) // the first three messages are now 65 s old, so the nodes have forgotten them
 	assert.False(t, store.Full())
 	secondText := strings.Repeat("b", largeText)
 	assert.Equal(t, slices.Repeat([]string{secondText}, 3), n.Texts(2))

@@ -80,25 +80,21 @@ func checkMetrics(t testing.TB, owner string, metrics []gossip.Metric) {
 	}
 }
 
-// measurer is the nil pointer by which require.Implements identifies the interface. It is declared here because the
-// parameter of checkSetup shadows package protocol.
-var measurer *protocol.Measurer
-
 // checkSetup checks that what Prepare returns agrees with the rows.
-func checkSetup(t testing.TB, protocol *gossip.Protocol, _ uint64) {
-	row := protocol.Info()
-	_, hasInterval := protocol.Interval()
+func checkSetup(t testing.TB, p *gossip.Protocol, _ uint64) {
+	row := p.Info()
+	_, hasInterval := p.Interval()
 	assert.True(t, hasInterval || !row.Periodic,
 		"the protocol is Periodic, so Prepare must set Setup.Interval")
 
-	if protocol.Membership().Prepare != nil {
-		require.True(t, protocol.HasMembership(), "Prepare must set MembershipSetup.New")
-		require.Positive(t, protocol.Period(), "Prepare must set MembershipSetup.Period")
-		require.True(t, protocol.StandingLinks() || row.Periodic,
+	if p.Membership().Prepare != nil {
+		require.True(t, p.HasMembership(), "Prepare must set MembershipSetup.New")
+		require.Positive(t, p.Period(), "Prepare must set MembershipSetup.Period")
+		require.True(t, p.StandingLinks() || row.Periodic,
 			"the membership has no standing links, so pass CheckMembership a Periodic protocol")
 	}
 
-	node := NewSingleNode(t, protocol, 2)
+	node := NewSingleNode(t, p, 2)
 	_, isAggregator := node.Behavior().(gossip.Aggregator)
 	require.Equal(t, row.Aggregates(), isAggregator,
 		"%T must implement gossip.Aggregator if, and only if, the goal is Aggregation", node.Behavior())
@@ -112,12 +108,12 @@ func checkSetup(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		"%T must implement gossip.Learner if, and only if, the goal is Learning", node.Behavior())
 
 	if len(row.Metrics) > 0 {
-		require.Implements(t, measurer, node.Behavior(), "the row has Metrics: add Measure")
+		require.Implements(t, (*protocol.Measurer)(nil), node.Behavior(), "the row has Metrics: add Measure")
 	}
-	if len(protocol.Membership().Metrics) > 0 {
-		require.Implements(t, measurer, node.Peers(), "the row has Metrics: add Measure")
+	if len(p.Membership().Metrics) > 0 {
+		require.Implements(t, (*protocol.Measurer)(nil), node.Peers(), "the row has Metrics: add Measure")
 	}
-	if protocol.Pairing() != gossip.NoPairing {
+	if p.Pairing() != gossip.NoPairing {
 		require.Implements(t, (*gossip.Exchanger)(nil), node.Behavior(), "with a Pairing, add ExchangeWith")
 	}
 }

@@ -26,8 +26,8 @@ func spreadingChecks() []check {
 	}
 }
 
-// checkWithoutFaults checks that messages spread when no link changes. The core then starts no reconciliation, which
-// could hide a defect of the protocol.
+// checkWithoutFaults checks that messages spread when no link changes. A change of a link would make the core start a
+// reconciliation, and that could hide a defect of the protocol.
 func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const messages = 10
 	s := newSchedule(t, protocol, seed)
@@ -172,8 +172,8 @@ func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.Elapse(5 * time.Millisecond)
 	}
 
-	// A message from the future must be refused, because it would not be forgotten in time. The store forgets every
-	// tenth of Retain, so it holds the messages of up to 1.1 s, which are 220 at one per 5 ms.
+	// Node 2 must refuse this message from the future, because it could not forget the message in time. Its store
+	// forgets old messages every 0.1 s (a tenth of Retain), so it holds those of up to 1.1 s: 220 at one per 5 ms.
 	n.Receive(2, 1, MessagePacket(gossip.Relay, "it would stay for ever", int64(n.Now+time.Hour), 1))
 	assert.Greater(t, n.Node(2).Store().End(), chunkSize)
 	assert.LessOrEqual(t, n.Node(2).Store().Len(), 220, "the store must have only the messages of 1.1 s")

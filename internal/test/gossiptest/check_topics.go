@@ -35,7 +35,8 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		return len(heldOfTopic)
 	}
 
-	// A Reliable protocol must bring all messages to node 3. For any other, it suffices that one message has moved.
+	// A Reliable protocol must bring all messages to node 3. Any other protocol must move at least one message: node 2
+	// holds more than its own half, or node 3 holds any.
 	hasSpread := func() bool { return held(2) > messages/2 || held(3) > 0 }
 	if protocol.Info().Reliable {
 		hasSpread = func() bool { return held(3) == messages }

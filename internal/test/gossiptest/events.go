@@ -15,7 +15,8 @@ type pendingTimer struct {
 	timer gossip.Timer
 }
 
-// maxTimersAtOnce is how many timers may fire in a row. Beyond that, the protocol is assumed to set them endlessly.
+// maxTimersAtOnce is how many timers may fire in a row. If more are due, the test fails, because the protocol seems to
+// set timers endlessly.
 const maxTimersAtOnce = 100_000
 
 // Step gives a node an event, and carries out its actions. The node must accept the event.
@@ -117,8 +118,8 @@ func (n *Network) Elapse(span time.Duration) {
 		n.fireDueTimers()
 		switch {
 		case len(n.busy) > 0:
-			// Each busy link should deliver a packet per millisecond, so the gaps between arrivals average 1 ms divided
-			// by the number of these links.
+			// Each busy link should deliver one packet per millisecond. So the mean gap between two arrivals is 1 ms
+			// divided by the number of busy links, and the gap is drawn uniformly from 0 to twice that mean.
 			maxGap := int(2*time.Millisecond) / len(n.busy)
 			n.Now += time.Duration(n.random.IntN(1 + maxGap))
 			n.arriveAtRandom()

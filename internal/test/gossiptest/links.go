@@ -97,8 +97,8 @@ func (n *Network) Release() {
 	}
 }
 
-// ReportLosses gives LinkUp to each node that has missed a packet because of PacketFaults, so that it
-// reconciles with the sender. A driver that numbers its packets notices such losses.
+// ReportLosses gives LinkUp to each node that has missed a packet because of PacketFaults, so that the node reconciles
+// with the sender. This imitates a driver that numbers its packets, and so notices such losses.
 func (n *Network) ReportLosses() {
 	lossy := slices.DeleteFunc(n.sortedLinks(), func(l *link) bool { return !l.hasLostPacket })
 	for _, l := range lossy {
@@ -115,8 +115,9 @@ func (n *Network) dropPackets(l *link) {
 	n.busy = slices.DeleteFunc(n.busy, func(other *link) bool { return other == l })
 }
 
-// send puts a packet on a link, and reports whether the link was open. A packet that PacketFaults drops counts as sent.
-func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
+// send puts a packet on a link. It reports false if the link is down, its outbox is full, or the receiver is down. A
+// packet that PacketFaults drops counts as sent.
+func (n *Network) send(l *link, p gossip.Packet) (isSent bool) {
 	if !l.isUp || l.isOutboxFull || n.isDown(l.to) {
 		n.mass.remove(p.Mass())
 		return false
@@ -170,7 +171,7 @@ func (n *Network) arriveAtRandom() {
 // arrive removes the packet at a position from a link, and delivers it.
 func (n *Network) arrive(l *link, position int) {
 	p := l.packets[position]
-	copy(l.packets[1:], l.packets[:position]) // the earlier packets move up to close the gap
+	copy(l.packets[1:], l.packets[:position]) // the packets before position shift by one to close the gap
 	l.packets = l.packets[1:]
 	if len(l.packets) == 0 {
 		n.busy = slices.DeleteFunc(n.busy, func(other *link) bool { return other == l })

@@ -30,7 +30,7 @@ func Params(text string) map[string]string {
 // Row returns the catalog entry of a built-in protocol that has no Extension.
 func Row(p protocol.Protocol) gossip.ProtocolInfo { return declare.BuiltIn(p, gossip.Extension{}) }
 
-// KindOf returns the PacketKind of the core that corresponds to one of the kinds that a row declares.
+// KindOf returns the core's PacketKind for a kind of packet that the row declares.
 func KindOf(row gossip.ProtocolInfo, kind *protocol.Kind) *gossip.PacketKind {
 	return row.Packets[slices.Index(row.Kinds, kind)]
 }

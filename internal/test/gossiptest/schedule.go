@@ -64,8 +64,8 @@ func (s *schedule) run(events int) {
 	s.Faults = PacketFaults{}
 }
 
-// runEvent runs one random event. A percentage selects a case of the switch. If that case is impossible, such as the
-// crash of a node that is down, the next possible case applies.
+// runEvent runs one random event. A random number from 0 to 99 selects a case of the switch. If that case is
+// impossible, such as the crash of a node that is down, the next possible case applies.
 func (s *schedule) runEvent() {
 	edge := s.edges[s.random.IntN(len(s.edges))]
 	a, b := edge[0], edge[1]
@@ -222,7 +222,7 @@ func (s *schedule) components() (components [][]gossip.NodeID) {
 }
 
 // requireCoverage waits until each message that any node of a component has delivered has reached all nodes of that
-// component. It does nothing unless the goal is Reliable.
+// component. It does nothing unless the protocol is Reliable.
 func (s *schedule) requireCoverage() {
 	if !s.protocol.Info().Reliable {
 		return

@@ -145,8 +145,8 @@ func (s *suite) addVariants(variants []string) {
 func (s suite) run(t *testing.T) {
 	t.Helper()
 
-	// The row is checked only in the quick test. The long test is recognized by getting no seed for a check that needs
-	// just one.
+	// Only the quick test checks the row. With the counts in once, the quick test gets one seed and the long test gets
+	// none.
 	isQuick := len(s.seeds(t, once)) > 0
 	if isQuick {
 		hasPassed := t.Run("row", func(t *testing.T) {

@@ -20,9 +20,10 @@ func Long(t testing.TB) {
 // Cases splits the numbers from 0 to total-1 between two runs of one test, so that no case runs twice. When the test
 // runs by itself, it gets the numbers below quick. As a subtest of a long test, it gets the remaining numbers.
 func Cases(t testing.TB, quick, total int) (numbers []int) {
-	from, to := 0, min(quick, total)
+	split := min(quick, total)
+	from, to := 0, split
 	if isLong(t) {
-		from, to = to, total
+		from, to = split, total
 	}
 	for i := from; i < to; i++ {
 		numbers = append(numbers, i)

@@ -48,8 +48,8 @@ func Program(t testing.TB) string {
 	return filepath.Join(buildDir, "gossip")
 }
 
-// Prebuilt returns the gossip program that make has built, or "" if there is none. It also returns "" under
-// the race detector and while coverage is measured, because only the test binary is instrumented then.
+// Prebuilt returns the gossip program that make has built, or "" if there is none. It also returns "" under the race
+// detector and while coverage is measured. The prebuilt program is not instrumented, so the test binary must run then.
 func Prebuilt() string {
 	info, ok := debug.ReadBuildInfo()
 	isRace := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
