@@ -49,8 +49,8 @@ type Behavior interface {
 	// Active reports whether the node will still send, offer or request a message even if it receives nothing. It must
 	// not change or send anything.
 	//
-	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits. Even then, a protocol that
-	// sets Setup.Endless does not need it.
+	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits, and never if it sets
+	// Setup.Endless.
 	Active(e Env) bool
 }
 

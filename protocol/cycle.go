@@ -103,10 +103,10 @@ func (c *Cycle) Due(e Env, t Timer) bool { return t == c.timing.timer && c.alarm
 // Next schedules the next cycle. If the last cycle was idle, the interval doubles, up to max_interval. Otherwise the
 // interval is reset.
 func (c *Cycle) Next(e Env, idle bool) {
-	// The doubled interval is 0 if the interval never grows, or if no cycle was scheduled before.
-	doubled := min(2*c.interval, c.timing.longest)
-	if idle && doubled != 0 {
-		c.interval = doubled
+	// c.interval is 0 before the first cycle is scheduled, and longest is 0 if the interval never grows.
+	canGrow := c.interval != 0 && c.timing.longest != 0
+	if idle && canGrow {
+		c.interval = min(2*c.interval, c.timing.longest)
 	} else {
 		c.interval = c.timing.shortest
 	}

@@ -23,12 +23,13 @@ type Param struct {
 	// ZeroIsOff allows 0 even below Min, for a feature that can be turned off.
 	ZeroIsOff bool
 
-	// AtLeast and AtMost name an earlier parameter whose value bounds this parameter. A default that violates the bound
-	// is moved to the bound, so that the other parameter can be swept alone.
+	// AtLeast and AtMost name another parameter, declared before this one, whose value bounds this parameter. A default
+	// that violates the bound is moved to the bound, so that users can sweep the other parameter without setting this
+	// one.
 	AtLeast, AtMost string
 
-	// DefaultFrom, unless nil, computes the default from earlier parameters. If the value differs from Default and the
-	// reason is not empty, commands tell the user, and print the reason after "because".
+	// DefaultFrom, unless nil, computes the default from the parameters that are declared before this one. If the value
+	// differs from Default and the reason is not empty, commands tell the user, and print the reason after "because".
 	DefaultFrom func(v Values) (value any, reason string)
 
 	Unit   string // what an int counts; with "percent", users may append %

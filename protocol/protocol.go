@@ -71,8 +71,8 @@ type Setup struct {
 	Settle time.Duration
 
 	// Endless says that nodes keep offering a message even when all of them have it. A run then ends at full coverage,
-	// or when no node can reach a peer that lacks one of its messages. For the second condition, a protocol that
-	// implements Behavior.Active gets a stricter rule: once any node has been Active, only Active nodes count.
+	// or when no Active node can reach a peer that lacks one of its messages. An Endless protocol need not implement
+	// Behavior.Active: as long as no node has ever been Active, all nodes count as Active for this purpose.
 	Endless bool
 
 	// Pushes says that the Active nodes of an Endless protocol send messages unasked, and so reach a peer even if the
