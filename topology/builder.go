@@ -24,9 +24,9 @@ type gonumBuilder struct {
 // of its size.
 const maxNodesByGonum = 5000
 
-// byGonum returns a graph with n nodes and m edges, which the caller describes in two ways. For up to maxNodesByGonum
-// nodes it calls generate, which runs one of gonum's generators. For a larger graph it does without gonum and calls
-// edge, which returns the ends of the k-th edge as node indexes.
+// byGonum returns a graph with n nodes and m edges. The caller describes the graph twice, with generate and with edge.
+// For up to maxNodesByGonum nodes, byGonum calls generate, which runs one of gonum's generators. For a larger graph it
+// calls edge instead, which returns the ends of the k-th edge as node indexes.
 func byGonum(n int, generate func(*gonumBuilder), m int, edge func(k int) (a, b int32)) (*Graph, error) {
 	if n > maxNodesByGonum {
 		return fromEdges(n, m, edge), nil

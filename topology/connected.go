@@ -21,7 +21,8 @@ func connected(g *Graph) bool {
 		level := queue[levelStart:]
 		levelStart = len(queue)
 
-		// A level is large if it has more nodes than the bit set has words, so that a pass over the set is cheap.
+		// len(candidates) is the number of words in the bit set, and merge reads all of these words. So the bit set
+		// pays off only for a level that has more nodes than that.
 		isLarge := len(level) > len(candidates)
 		for _, i := range level {
 			for _, neighbor := range g.row(int(i)) {

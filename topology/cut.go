@@ -54,7 +54,8 @@ func labelComponents(g *Graph) (label []int32, count int) { return labelWithout(
 func labelWithout(g *Graph, skip int) (label []int32, count int) {
 	label = make([]int32, g.Len())
 	if g.isImplicitComplete() {
-		// A complete graph has at most one component, and a search would take quadratic time.
+		// A complete graph needs no search, which would take quadratic time. All labels stay 0: the remaining nodes
+		// form one component, or none if no node remains.
 		remaining := g.Len()
 		if skip != skipNone {
 			remaining--

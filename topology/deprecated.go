@@ -45,8 +45,9 @@ func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
 // Deprecated: Use string(t).
 func (t ParamType) String() string { return string(t) }
 
-// MarshalJSON writes the plan under two sets of keys, so that the readers of two earlier releases both work. Release
-// 7dd5df4 wrote lowercase keys, and [] for an empty list. Release 8fedcfe wrote the capitalized field names, and null.
+// MarshalJSON writes the plan under two sets of keys, so that programs written for either of two earlier releases can
+// read it. Release 7dd5df4 wrote lowercase keys, and an empty list as []. Release 8fedcfe wrote the capitalized field
+// names, and an empty list as null.
 func (p Plan) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"add":        append([][2]int{}, p.Add...),

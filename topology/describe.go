@@ -60,13 +60,13 @@ type Figure struct {
 func Describe(g *Graph, exact bool) Description { return describe(g, effortFor(exact)) }
 
 func describe(g *Graph, e effort) Description {
-	label, count := labelComponents(g)
+	componentOf, count := labelComponents(g)
 	d := Description{Nodes: g.Len(), Edges: g.EdgeCount(), Degree: degrees(g), Components: count}
 
 	sizes := make([]int, count)
-	for _, l := range label {
-		sizes[l]++
-		d.LargestComponent = max(d.LargestComponent, sizes[l])
+	for _, component := range componentOf {
+		sizes[component]++
+		d.LargestComponent = max(d.LargestComponent, sizes[component])
 	}
 
 	if g.isComplete() {

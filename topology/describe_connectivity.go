@@ -30,8 +30,10 @@ func connectivity(g *Graph, components int, e effort) Figure {
 // To see that the conditions are sufficient, suppose that removing a set C of fewer than k nodes disconnects the
 // graph. One of the first k nodes, u, is not in C. Let v be the first node that is neither in C nor in the component
 // of u. All nodes before v are in C or in that component, so each path from v to one of them uses up a node of C. So v
-// has fewer than k such paths, and a condition fails. The conditions are also necessary: if a fan has only f < k
-// paths, then some f nodes separate its start from an earlier node (Menger's theorem).
+// has fewer than k such paths, and a condition fails.
+//
+// The conditions are also necessary: if a fan has only f < k paths, then some f nodes separate the start of the fan
+// from an earlier node (Menger's theorem).
 //
 // See S. Even, An algorithm for determining whether the connectivity of a graph is at least k, SIAM J. Comput. 4
 // (1975). The order here is random, so the earlier nodes are spread over the whole graph, and most fans have short

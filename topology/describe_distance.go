@@ -45,10 +45,10 @@ func distances(g *Graph, components int, e effort) (diameter, mean Figure) {
 	return diameter, mean
 }
 
-// boundDiameter bounds the diameter by a double sweep. The first sweep holds the searches from a sample of the nodes.
-// The second sweep searches from the nodes where the deepest of those searches ended. In a tree this gives the
-// diameter, because every search ends at one end of a longest path. In other graphs it gives a lower bound, which is
-// usually close.
+// boundDiameter bounds the diameter by a double sweep. first is the result of the first sweep, which has searched from
+// a sample of the nodes. The second sweep searches from the nodes where the deepest of those searches ended. In a tree
+// this gives the diameter, because every search ends at one end of a longest path. In other graphs it gives a lower
+// bound, which is usually close.
 func boundDiameter(g *Graph, first searchResult, components int, e effort) Figure {
 	maxSources := (len(first.ends) + 2) / 3 // a third as many as in the first sweep, rounded up
 	var sources []int32
@@ -69,8 +69,8 @@ func boundDiameter(g *Graph, first searchResult, components int, e effort) Figur
 		return d
 	}
 
-	// In a connected graph, any two nodes are joined by a path through any source, and each half of that path is at
-	// most as long as the search from the source is deep.
+	// In a connected graph, one can go from any node to a source, and from there to any other node. Each of the two
+	// legs is at most the depth of that source's search. The shallowest search gives the tightest bound.
 	upperBound := 2 * min(first.minDepth(), second.minDepth())
 	isTree := g.EdgeCount() == g.Len()-1
 	if isTree || lowerBound == upperBound {
@@ -172,8 +172,8 @@ func (s *multiSearch) from(sources []int32) searchResult {
 	return total
 }
 
-// walk sends every search along all edges of the nodes that it has just reached. It sets the field coming of the nodes
-// that some search reaches for the first time, and makes these nodes the front.
+// walk sends every search along all edges of the nodes that it has just reached. If a search gets to a node for the
+// first time, walk adds the search to that node's searchBits.coming. These nodes become the new front.
 func (s *multiSearch) walk() {
 	s.next = s.next[:0]
 	for _, v := range s.front {
@@ -205,8 +205,9 @@ func (s *multiSearch) walk() {
 	}
 }
 
-// arrive completes a step: it moves the searches that are coming to the nodes of the front into seen and fresh. It
-// records in ends how far each search has come. It returns the number of arrivals, counting each search at each node.
+// arrive completes a step. At each node of the front, it moves the searches from searchBits.coming into seen and fresh.
+// It records in ends how far each search has come. It returns the number of arrivals, counting each search at each
+// node.
 func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 	found := 0
 	var recorded uint64 // the searches whose entry in ends was updated in this step
@@ -218,7 +219,8 @@ func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 		s.fresh[w] = arrived
 		found += bits.OnesCount64(arrived)
 
-		// For now, a search ends at the first node of the front that it has reached.
+		// Record w as the end of each search that has reached no earlier node of this front. If a search goes deeper, a
+		// later step overwrites its end.
 		unrecorded := arrived &^ recorded
 		for unrecorded != 0 {
 			search := bits.TrailingZeros64(unrecorded)

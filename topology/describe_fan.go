@@ -10,7 +10,7 @@ type fan struct {
 
 	rank    []int32 // the rank of each node, by node index
 	limit   int32   // the targets are the nodes whose rank is below this limit
-	blocked int32   // a node that no path may enter, or none
+	blocked int32   // a node that no path may enter; none if all nodes are allowed
 
 	source int32   // the node at which all paths start
 	found  int     // the number of paths so far
@@ -88,8 +88,8 @@ func (f *fan) takeShortPaths(atMost int) {
 	}
 }
 
-// freeTarget returns an unused target among the neighbors of w, or none. It scans the row of w from a position that is
-// a hash of w, and wraps around. If every scan began at the front, the first targets would mostly be taken already.
+// freeTarget returns an unused target among the neighbors of w, or none. The scan of the neighbors starts at a position
+// that is a hash of w, and wraps around. Scans that all began at the front would mostly meet targets that are taken.
 func (f *fan) freeTarget(w int32) int32 {
 	row := f.g.row(int(w))
 	hash := uint32(w) * 0x9e3779b1

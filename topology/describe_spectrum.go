@@ -51,8 +51,9 @@ func spectralGap(g *Graph, components int, e effort) Figure {
 // beta[i] is the entry between the rows i and i+1. The last beta is outside the matrix: it joins the last row to the
 // row that the next Lanczos step would add.
 //
-// The residual bounds the error: the full matrix M has an eigenvalue within that distance of value. It is the last
-// beta times the last component of the eigenvector (B. Parlett, The Symmetric Eigenvalue Problem, 1980, section 13.2).
+// The residual bounds the error: the full matrix M has an eigenvalue within that distance of value. The residual is the
+// last beta times the last component of the eigenvector (B. Parlett, The Symmetric Eigenvalue Problem, 1980, section
+// 13.2).
 func largestEigenvalue(alpha, beta []float64) (value, residual float64) {
 	// Every diagonal entry is a lower bound on the eigenvalue, and Gershgorin's circles give an upper bound.
 	n := len(alpha)

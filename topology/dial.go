@@ -102,7 +102,7 @@ func generateDial(s Spec, rng *randomSource) (*Graph, error) {
 	dialAmongReachable(dialed[:reachable*outbound], outbound, rng)
 
 	// Nobody dials an unreachable node, so such a node only has to avoid dialing the same node twice. lastDialer[v] is
-	// the last unreachable node that has dialed v. Its initial value, 0, matches none of them, as node 0 is reachable.
+	// the last unreachable node that has dialed v. The initial value 0 means none, because node 0 is always reachable.
 	lastDialer := make([]int32, reachable)
 	for e := reachable * outbound; e < len(dialed); e++ {
 		u := int32(e / outbound)
@@ -140,7 +140,7 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 
 		// If all other nodes are neighbors of u already, u has nobody left to dial. It takes over a link instead: draw
 		// nodes until one, v, has dialed u (more than half of them have), and let that link count as dialed by u. This
-		// frees a slot of v, so v goes on in the place of u.
+		// frees a slot of v, so v must dial again: v becomes u, and the freed slot becomes e.
 		for degree[u] == n-1 {
 			v := rng.below(n)
 			dialedByV := dialed[v*outbound : (v+1)*outbound]

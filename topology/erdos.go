@@ -81,10 +81,10 @@ func drawPairs(n int, p float64, rng *randomSource) [][2]int32 {
 	margin := 4*int(math.Sqrt(expected)) + 1 // about four standard deviations
 	edges := make([][2]int32, 0, int(expected)+margin)
 
-	digits := skipDigits(p)
+	digitChances := skipDigits(p)
 	v, w := 1, -1 // just before the first pair
 	for v < n {
-		w += 1 + rng.skip(digits)
+		w += 1 + rng.skip(digitChances)
 		for w >= v && v < n { // node v has only v pairs, so carry the rest over to the next node
 			w -= v
 			v++
@@ -97,12 +97,12 @@ func drawPairs(n int, p float64, rng *randomSource) [][2]int32 {
 }
 
 // skip draws the number of pairs without an edge before the next edge. It sets binary digit j of the result with the
-// chance digits[j]; see skipDigits.
+// chance digitChances[j]; see skipDigits.
 //
 // Deciding a digit means comparing a random number of 63 bits with its chance. The high 16 bits nearly always settle
 // the comparison, so one random word serves four digits. Only if the high bits are equal, which happens once in 65,536
 // times, does skip draw another word for the low 47 bits.
-func (rng *randomSource) skip(digits []chance) int {
+func (rng *randomSource) skip(digitChances []chance) int {
 	const (
 		highBits = 16
 		lowBits  = 63 - highBits
@@ -112,7 +112,7 @@ func (rng *randomSource) skip(digits []chance) int {
 
 	skip := 0
 	var word uint64
-	for j, c := range digits {
+	for j, c := range digitChances {
 		if j%4 == 0 {
 			word = rng.pcg.Uint64()
 		}
@@ -143,20 +143,20 @@ func (rng *randomSource) skip(digits []chance) int {
 //
 // All arithmetic is on integers, because logarithms may differ between machines.
 func skipDigits(p float64) []chance {
-	// qPower is q^(2^j) in units of 2^-64, rounded down. In these units, 1 is 2^64, which wraps around to 0. So 1-p is
-	// the negation of p. That is wrong for p = 0, but p is 0 only for a single node, which has no pairs.
+	// qPower is q^(2^j) in units of 2^-64, rounded down. It starts as q = 1-p, which is 2^64 - scaledP, or -scaledP in
+	// uint64 arithmetic. For p = 0 this gives 0 instead of 2^64, but p is 0 only for a single node, which has no pairs.
 	scaledP := uint64(chanceOf(p)) << 1 // a chance has units of 2^-63
 	qPower := -scaledP
 
 	// The list ends when the chance of a digit rounds to 0.
-	var digits []chance
-	for qPower > 1 && len(digits) < 62 {
+	var digitChances []chance
+	for qPower > 1 && len(digitChances) < 62 {
 		x := qPower / 2 // q^(2^j) in the units of a chance
 		high, low := bits.Mul64(x, uint64(sure))
 		quotient, _ := bits.Div64(high, low, uint64(sure)+x) // x / (1+x) in the same units
-		digits = append(digits, chance(quotient))
+		digitChances = append(digitChances, chance(quotient))
 
 		qPower, _ = bits.Mul64(qPower, qPower) // the high word of the product is the square in units of 2^-64
 	}
-	return digits
+	return digitChances
 }

@@ -54,9 +54,10 @@ func Load(path string, opts FileOptions) (*Graph, error) {
 		g = LargestComponent(g)
 	}
 
-	// If the IDs are not 1 to n, renumber the nodes by dropping the list of IDs.
+	// g.ids is nil if the nodes have the IDs 1 to n. So dropping the list renumbers the nodes.
 	if g.ids != nil {
-		// Remember the old IDs only if they are from the file. Otherwise they come from an earlier renumbering.
+		// Remember the IDs if they are the file's. They are not if the file has names or IDs out of range: then
+		// readFile has numbered the nodes itself, and LargestComponent has left gaps in these numbers.
 		if g.hasFileIDs {
 			g.file.IDs = g.ids
 		}
@@ -115,12 +116,12 @@ type FileInfo struct {
 	IDs []int
 
 	// Names holds the name of each node, by node index, or is nil if no node has a name. The name is the node's label
-	// in the file. A node without a label is named after its identifier in the file, if that identifier would otherwise
-	// be lost: that is, if it is neither in IDs nor the node's present ID. A name may be empty or repeated.
+	// in the file. A node without a label has the name "" if all identifiers in the file are integers that fit an int.
+	// Otherwise its name is its identifier. Several nodes may have the same name.
 	Names []string
 
-	// KeptIDs is set if the file has both Names and the IDs 1 to n, and the nodes still have these IDs. Without it,
-	// Names together with a nil IDs would suggest that the nodes were renumbered.
+	// KeptIDs says that the nodes have Names, but were not renumbered: each node has the same ID as in the file.
+	// It is false if Names is nil.
 	KeptIDs bool
 
 	// Remark says what was read, dropped and assumed. It is empty if there is nothing to point out.

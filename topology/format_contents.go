@@ -87,8 +87,8 @@ func (g *Graph) defaultNodeInfo(id int) NodeInfo {
 	return NodeInfo{Label: fmt.Sprint(id)}
 }
 
-// valuesAreWeights reports whether the graph has edge values and these are the same as its weights. An edge without
-// a value counts as the same if it has the default weight, 1.
+// valuesAreWeights reports whether the graph has edge values, and the value of each edge equals its weight. An edge
+// without a value passes this test if it has the default weight, 1.
 func (g *Graph) valuesAreWeights() bool {
 	if g.value == nil {
 		return false

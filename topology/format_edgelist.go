@@ -57,10 +57,11 @@ func writeNodeComments(w io.Writer, g *Graph, c contents) {
 // the text is a third column. Otherwise it is a networkx dictionary, such as {'weight': 2, 'latency': 30}. Weights on
 // only some edges need the dictionary too, because lines of different lengths would look like an adjacency list.
 func edgeListNumbers(e edgeEntry, c contents) string {
-	switch {
-	case len(e.numbers) == 0:
+	if len(e.numbers) == 0 {
 		return ""
-	case c.valueName == "" && !c.partlyWeighted:
+	}
+	allHaveOnlyWeights := c.valueName == "" && !c.partlyWeighted
+	if allHaveOnlyWeights {
 		return " " + e.numbers[0].text()
 	}
 

@@ -42,7 +42,8 @@ type Graph struct {
 	// WeightError). Otherwise it is nil.
 	unusableWeights []float64
 
-	hasFileIDs bool // the nodes have the same IDs as in the file
+	// hasFileIDs says that the graph was read from a file, and that its nodes still have the IDs from that file.
+	hasFileIDs bool
 }
 
 var _ graph.Undirected = (*Graph)(nil)

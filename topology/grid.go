@@ -122,6 +122,7 @@ func checkPower(dims, minSide int) func(Spec) *ParamError {
 			bound += fmt.Sprintf(" of at least %d", power(minSide, dims))
 		}
 
+		// Suggest the nearest valid numbers of nodes.
 		smaller := power(max(side, minSide), dims)
 		larger := power(max(side+1, minSide), dims)
 		return refuse(nodesParam, bound, set(nodesParam, float64(smaller)), set(nodesParam, float64(larger)))

@@ -19,7 +19,8 @@ type Kind struct {
 
 	// aliases are other names of the same graph. Lookup accepts them.
 	aliases []string
-	// related are names that may also mean another graph. Lookup rejects them, but its error suggests this kind.
+	// related are ambiguous names, which may mean this graph or another. Lookup rejects them, but its error suggests
+	// this kind.
 	related []string
 
 	// check checks the bounds that involve more than one value. It may be nil.
@@ -234,16 +235,16 @@ func (k Kind) argumentHint() string {
 // CheckFlag returns an error if the kind has no parameter with the given name. The error's hint mentions flag, the
 // command-line flag that sets the parameter.
 func (k Kind) CheckFlag(name, flag string) error {
-	has := func(k Kind) bool {
-		return slices.ContainsFunc(k.Params, func(p Param) bool { return p.Name == name })
+	hasParam := func(kind Kind) bool {
+		return slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Name == name })
 	}
-	if has(k) {
+	if hasParam(k) {
 		return nil
 	}
 
 	var others []string
 	for _, other := range Kinds() {
-		if has(other) {
+		if hasParam(other) {
 			others = append(others, other.Name)
 		}
 	}

@@ -18,7 +18,8 @@ func lineKind() Kind {
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			generate := func(b *gonumBuilder) { gen.Path(b, b.allNodes()) }
 			edge := func(k int) (a, b int32) { return int32(k), int32(k + 1) }
-			return byGonum(s.N, generate, s.N-1, edge)
+			edgeCount := s.N - 1
+			return byGonum(s.N, generate, edgeCount, edge)
 		},
 	}
 }

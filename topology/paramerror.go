@@ -167,8 +167,8 @@ func refuse(param, bound string, fixes ...change) *ParamError {
 	return &ParamError{Param: param, Bound: bound, fixes: fixes}
 }
 
-// complete fills in the fields that refuse has left empty. The spec given is the one that the caller passed in, without
-// defaults.
+// complete fills in the fields that refuse has left empty. The argument given is the spec as the user of this package
+// passed it in, without defaults.
 func (e *ParamError) complete(given Spec, kind Kind) *ParamError {
 	e.Kind = kind.Name
 	e.given = given

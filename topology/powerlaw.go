@@ -21,8 +21,8 @@ const triadProbability = 0.5
 //     earlier nodes.
 //   - The first edge is an attachment step: it goes to an earlier node w, drawn in proportion to its degree.
 //     (The first m nodes count one more than their degree.)
-//   - Each further edge is, with probability 1/2, a triad step: it goes to a uniformly drawn neighbor of the
-//     last w. Otherwise, or if w has no suitable neighbor, it is another attachment step.
+//   - Each further edge is, with probability 1/2, a triad step: it goes to a uniformly drawn neighbor of w, the target
+//     of the last attachment step. Otherwise, or if w has no suitable neighbor, the edge is another attachment step.
 //
 // The parameter m is from 1 to n-1. The graph is the same as networkx's powerlaw_cluster_graph(n, m, 0.5), except that
 // in networkx an attachment step that draws an existing neighbor adds no edge.

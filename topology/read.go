@@ -211,7 +211,7 @@ func (g *Graph) WeightError() error {
 		return nil
 	}
 
-	// Find the node whose row contains this position: its row comes just before the first row that begins later.
+	// Row i of g.adj begins at g.first[i]. Find the first row that begins after at; the row before it contains at.
 	nextRow, _ := slices.BinarySearch(g.first, at+1)
 	from := g.fileLabel(nextRow - 1)
 	to := g.fileLabel(int(g.adj[at]))

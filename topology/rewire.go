@@ -25,7 +25,8 @@ type Plan struct {
 //
 // First, new edges join the components that contain orphans. An orphan gets a second new neighbor only if there
 // are too few orphans for these edges. Then the remaining orphans are joined in pairs, except for pairs that are
-// already neighbors. Orphans are either too few or left over, so a plan never has both Raised and Unrestored nodes.
+// already neighbors. An orphan is Raised only if no orphan remains for this second step, so a plan never has both
+// Raised and Unrestored nodes.
 func PlanRewire(g *Graph, orphans []int) Plan {
 	orphans = slices.Sorted(slices.Values(orphans)) // a copy, so that the caller's slice is not changed
 	orphans = slices.Compact(orphans)

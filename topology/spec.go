@@ -124,8 +124,8 @@ func (k Kind) generateConnected(s Spec) (*Graph, error) {
 // errDeadEnd is the error of an attempt that cannot be finished; another attempt may succeed.
 var errDeadEnd = errors.New("this attempt found no graph")
 
-// maxAttempts returns how many times a random graph with the given number of edges is drawn before giving up. That is
-// as many attempts as take about ten seconds, but at least 20 and at most 1,000.
+// maxAttempts returns how many times Generate draws a random graph with the given number of edges before it gives up.
+// The attempts take about ten seconds together, but their number is at least 20 and at most 1,000.
 func maxAttempts(edges float64) int {
 	const edgesInTenSeconds = 2.5e7
 	affordable := edgesInTenSeconds / max(edges, 1)

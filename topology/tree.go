@@ -29,8 +29,10 @@ func treeKind() Kind {
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			branching := s.int("branching")
+
+			// byGonum uses generate for a small tree, and edge for a large tree.
 			generate := func(b *gonumBuilder) {
-				fanOut := min(branching, s.N-1) // gonum panics on a larger value, which would give the same tree
+				fanOut := min(branching, s.N-1) // gonum panics above N-1, and a larger branching gives the same tree
 				gen.Tree(b, fanOut, b.allNodes())
 			}
 			edge := func(k int) (parent, child int32) { return int32(k / branching), int32(k + 1) }

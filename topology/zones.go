@@ -12,8 +12,8 @@ import (
 // a [Random] graph whose degree is the parameter zone_degree, or a complete graph if the zone is too small for that
 // degree. If both the size of a zone and the degree are odd, the degree in that zone is raised by one.
 //
-// Each pair of zones is joined by the same number of edges, the parameter zone_links. The edges between two zones
-// share no node, so their number is reduced to the size of the smallest zone if necessary.
+// Each pair of zones is joined by the same number of edges, the parameter zone_links. No node has two edges to the same
+// other zone, so zone_links is reduced to the size of the smallest zone if necessary.
 const Zones = "zones"
 
 func zonesKind() Kind {
@@ -133,9 +133,9 @@ func generateZones(s Spec, rng *randomSource) (*Graph, error) {
 			}
 		}
 
-		// Link the zone to each earlier zone. The links begin at a random node of each of the two zones, and continue
-		// with the next nodes, so no two links share a node. Consecutive nodes are as good as randomly drawn ones,
-		// because each zone is a random graph.
+		// Link the zone to each earlier zone. The first link joins a random node of each zone, i and j. The other links
+		// join i+1 to j+1, i+2 to j+2 and so on, so no two links share a node. Consecutive nodes are as good as
+		// randomly drawn ones, because each zone is a random graph.
 		for other := range z {
 			i := rng.below(sizes[z])
 			j := rng.below(sizes[other])
