@@ -68,7 +68,7 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 		messages[who.name] = n
 	}
 
-	// All contenders take part in the first c.runs runs. The further runs are only for those with extra runs.
+	// All contenders take part in the first c.runs runs. After that, only the contenders with hasExtraRuns go on.
 	withExtraRuns := slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.hasExtraRuns })
 	results := make(map[string][]result)
 	for run := range c.runs * extraRunsFactor {

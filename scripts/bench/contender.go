@@ -45,8 +45,8 @@ type contender struct {
 	module  string               // the directory of the node program, if the contender is a library
 	command []string             // the command that starts a node, without the node ID; nil for a protocol of gossip
 
-	// hasExtraRuns is set if the contender is measured extraRunsFactor times as often as the others. That is for
-	// contenders whose throughput relative to the reference varies by a third from run to run.
+	// hasExtraRuns is set if the contender is measured extraRunsFactor times as often as the others. A contender needs
+	// this if the ratio of its throughput to the reference's varies by a third from run to run.
 	hasExtraRuns bool
 
 	needsFullGraph bool          // all nodes know each other, so the network must be a complete graph

@@ -77,8 +77,8 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 	cmd := exec.CommandContext(ctx, command[0], args...)
 	cmd.Stderr = os.Stderr
 
-	// Each node gets one processor, as in gossip's networks. With more, the reference spreads a sixth fewer messages
-	// per second, takes a fifth longer to reach the last node, and uses more CPU time.
+	// Each node gets one processor, as in gossip's networks. With more processors, the reference program spreads a
+	// sixth fewer messages per second, takes a fifth longer to reach the last node, and uses more CPU time.
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
 
 	// Each node gets its own session, also as in gossip's networks, because Linux divides the processors among

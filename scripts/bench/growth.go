@@ -45,11 +45,12 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	// few[i] and many[i] hold the CPU seconds of step i in each run, with the smaller and the larger number of items.
 	few := make([][]float64, len(steps))
 	many := make([][]float64, len(steps))
+	const fewDivisor, manyDivisor = growthFactor, 1
 	for range b.fewRuns() {
-		if err := b.runSteps(ctx, steps, growthFactor, few); err != nil {
+		if err := b.runSteps(ctx, steps, fewDivisor, few); err != nil {
 			return "", err
 		}
-		if err := b.runSteps(ctx, steps, 1, many); err != nil {
+		if err := b.runSteps(ctx, steps, manyDivisor, many); err != nil {
 			return "", err
 		}
 	}
@@ -66,8 +67,8 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	return t.String(), nil
 }
 
-// commandForAll returns a gossip command that applies to all nodes. It has count further arguments, which are the
-// numbers from 0 to count-1 formatted with format.
+// commandForAll returns a gossip command that applies to all nodes, with count items as its arguments. For example, the
+// format "topic%d" gives the items topic0, topic1, and so on.
 func (b *bench) commandForAll(ctx context.Context, command, format string, count int) *exec.Cmd {
 	args := []string{command, "all"}
 	for i := range count {

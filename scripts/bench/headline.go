@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/text"
 )
 
-// A figureKey names a result of a section that the headline needs.
+// A figureKey names a figure that a section measures for the headline.
 type figureKey struct {
 	quantity quantity
 	protocol string // empty unless the quantity is measured for each protocol

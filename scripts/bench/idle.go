@@ -52,8 +52,8 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 	return t.String(), nil
 }
 
-// withoutNodeProgram returns a state directory whose nodes run the full gossip program. Nodes run gossip-node if that
-// program is next to gossip, so this function copies gossip into a directory that has no gossip-node.
+// withoutNodeProgram returns a state directory whose nodes run the full gossip program. Nodes run gossip-node whenever
+// it is in the same directory as gossip. So this function copies gossip into a directory that has no gossip-node.
 func (b *bench) withoutNodeProgram() (cluster.StateDir, error) {
 	home := cluster.StateDir{Path: b.home.Path, Executable: filepath.Join(b.dir, "gossip")}
 	program, err := os.ReadFile(b.program)

@@ -1,6 +1,6 @@
 // Command bench measures the figures of doc/reference/measurements.md on this Linux machine, and prints each section
-// when it is done. `make bench` runs it so that it also writes the figures into that page and the README. Run it in
-// the root of the checkout:
+// when it is done. With `make bench`, it also writes the figures into that page and the README. Run it in the root of
+// the checkout:
 //
 //	go run ./scripts/bench [-sections NAME,...] [-compare 16] [-only NAME,...] [-runs 5] [-small] [-write DIR]
 //

@@ -15,10 +15,10 @@ const (
 	graphDegree = 3
 )
 
-// networkName is the name of every network of gossip that the benchmark starts.
+// networkName is the name of every network that startOurs starts.
 const networkName = "bench"
 
-// startOurs starts a network of gossip with the graph g. Its nodes end with this process.
+// startOurs starts a network of our own program, gossip, with the graph g. Its nodes end with this process.
 func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
 	o cluster.StartOptions) (load.ClusterNetwork, error) {
 	o.Network = networkName
@@ -28,7 +28,7 @@ func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
 	return load.ClusterNetwork{Network: started}, err
 }
 
-// withNetwork starts a network of gossip, calls use, and stops the network.
+// withNetwork starts a network of our program on the common random graph, calls use, and stops the network.
 func withNetwork(ctx context.Context, home cluster.StateDir, nodes int, o cluster.StartOptions,
 	use func(load.ClusterNetwork) error) error {
 	g, err := randomGraph(nodes, graphSeed)

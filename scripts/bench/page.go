@@ -61,7 +61,7 @@ func writePages(root, target string, blocks map[string]string) error {
 		if err := os.MkdirAll(filepath.Dir(targetPath), 0o777); err != nil {
 			return err
 		}
-		defer os.Remove(targetPath + tempSuffix) // the file is left only after a failure
+		defer os.Remove(targetPath + tempSuffix) // cleans up after a failure; on success, the file has been renamed
 		if err := os.WriteFile(targetPath+tempSuffix, []byte(filled), 0o666); err != nil {
 			return err
 		}

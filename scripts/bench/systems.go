@@ -25,8 +25,8 @@ func consulArgs(extra ...string) []string {
 	return append(strings.Fields("--preset consul-lan --messages 0 --until 2m --loss 20%"), extra...)
 }
 
-// systemRuns returns the rows of the section "systems". Their sizes are fractions of members; a full run has 800, 1,000
-// and 10,000 nodes.
+// systemRuns returns the rows of the section "systems". The rows have 8%, 10% and 100% of members as their numbers of
+// nodes. In a full run, members is 10,000.
 func systemRuns(members int) []systemRun {
 	return []systemRun{
 		{
@@ -96,7 +96,7 @@ func (b *bench) compareWithMemberlist(ctx context.Context) (string, error) {
 
 		memberlist := command(ctx, program, "-test.run", "Measure", "-scenario", "idle", "-n", strconv.Itoa(nodes),
 			"-length", "2m", "-loss", "0.2")
-		// The simulator uses the same settings for one small run.
+		// Give memberlist the settings of the Go runtime that the simulator uses for one small run.
 		memberlist.Env = append(memberlist.Env, "GOMAXPROCS=1", "GOGC=800")
 		their, err := measureLossy(memberlist, printedByProgram)
 		if err != nil {

@@ -66,7 +66,7 @@ func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
 }
 
 // documentation returns the files that all platforms share: completions, man pages, and the manual with its example
-// nodes. It runs program, a gossip for this machine, to generate the first two.
+// nodes. program is a gossip executable that runs on this machine. It generates the completions and the man pages.
 func documentation(ctx context.Context, program string) (files []file, _ error) {
 	env := []string{"GOSSIP_NETWORK="} // the help would show the value of this variable as a default
 	completionPaths := map[string]string{

@@ -23,7 +23,8 @@ const (
 	maxText = 1 << 19
 )
 
-// A node is a host that subscribes to one topic. Its exported methods are the calls of the benchmark.
+// A node is a host that subscribes to one topic. Its exported methods are the net/rpc calls of the benchmark, which the
+// documentation of package rawflood describes.
 type node struct {
 	id           uint32
 	host         host.Host
@@ -165,7 +166,8 @@ func readFrame(in io.Reader) ([]byte, error) {
 	return message, err
 }
 
-// setKey fills in the origin and the time of acceptance. The time identifies the message, so it never repeats.
+// setKey fills in the origin and the time of acceptance. The time identifies the message, so setKey never uses the same
+// time twice.
 func (n *node) setKey(message []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -234,7 +234,8 @@ func (n *node) serveClient(conn net.Conn) {
 			return
 		}
 
-		// Fill in the key: the time of acceptance and the origin. The time identifies the message, so it never repeats.
+		// Fill in the key: the time of acceptance and the origin. The key identifies the message, so no two messages of
+		// this node may get the same time.
 		n.mu.Lock()
 		n.accepted = max(n.accepted+1, time.Now().UnixNano())
 		binary.BigEndian.PutUint64(message[4:], uint64(n.accepted))

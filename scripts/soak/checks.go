@@ -63,12 +63,12 @@ func (s *soak) checkMemory() error {
 		maxGrowth = 2
 	)
 
-	// The samples that count have the indexes from to to-1, and their second half begins at half.
-	to := len(s.samples.messages)
-	from := to / warmUpDivisor
-	half := (from + to) / 2
-	if half-from < 2 { // fitting a line takes two samples
-		fmt.Printf("\n%d samples are too few to say what a message costs\n", to)
+	// The check uses the samples [start:end], and compares the halves [start:middle] and [middle:end].
+	end := len(s.samples.messages)
+	start := end / warmUpDivisor
+	middle := (start + end) / 2
+	if middle-start < 2 { // fitting a line takes two samples
+		fmt.Printf("\n%d samples are too few to say what a message costs\n", end)
 		return nil
 	}
 
@@ -76,17 +76,17 @@ func (s *soak) checkMemory() error {
 	fit := func(memory []float64, from, to int) (base, perMessage float64) {
 		return stat.LinearRegression(s.samples.messages[from:to], memory[from:to], nil, false)
 	}
-	idleBytes, overall := fit(s.samples.pss, from, to)
-	_, reported := fit(s.samples.stored, from, to)
-	_, firstHalf := fit(s.samples.pss, from, half)
-	_, secondHalf := fit(s.samples.pss, half, to)
+	idleBytes, overall := fit(s.samples.pss, start, end)
+	_, reported := fit(s.samples.stored, start, end)
+	_, firstHalf := fit(s.samples.pss, start, middle)
+	_, secondHalf := fit(s.samples.pss, middle, end)
 
 	fmt.Printf("\nmemory of a node = %.1f MiB + %.0f bytes a message: %d of its text, %.0f beside it\n",
 		idleBytes/(1<<20), overall, s.size, overall-float64(s.size))
 	fmt.Printf("  by its own account %.0f bytes a message (store-limit counts these)\n", reported)
 	fmt.Printf("  %.0f bytes a message in the first half, %.0f in the second\n", firstHalf, secondHalf)
 
-	if to-from >= minSamples && secondHalf > maxGrowth*overall {
+	if end-start >= minSamples && secondHalf > maxGrowth*overall {
 		return fmt.Errorf("memory grows by more than the messages: %.0f bytes each in the second half, "+
 			"%.0f over all", secondHalf, overall)
 	}

@@ -192,7 +192,8 @@ func (s *soak) truncateJournal(node int) error {
 	return os.Truncate(path, size)
 }
 
-// interruptRestart runs the command restart-node, and kills it at a random moment. The node must be alive afterward.
+// interruptRestart runs the command restart-node, and kills the command at a random moment. The node must be alive
+// afterward.
 func (s *soak) interruptRestart(ctx context.Context, node int) error {
 	killAfter := time.Duration(s.random.IntN(60)) * time.Millisecond
 	ctx, cancel := context.WithTimeout(ctx, killAfter)

@@ -13,8 +13,9 @@
 //   - The memory has grown only by the stored messages.
 //   - No node has more open files than at the beginning.
 //
-// The cost of a stored message is the slope of the memory as a function of the number of messages. This cost includes
-// the free memory that the garbage collector keeps. To make that part small, set GOGC=20 in the environment.
+// To measure the memory that a stored message costs, soak takes the slope of the memory over the number of messages.
+// This cost includes the free memory that the garbage collector keeps. To make that part small, set GOGC=20 in the
+// environment.
 //
 //	go run ./scripts/soak [-program bin/gossip] [-duration 10m] [-rate 200] [-nodes 16] [-protocol flood]
 package main
@@ -162,7 +163,8 @@ func (s *soak) loadAndCheck(ctx context.Context) error {
 		publishers.Go(func() { failures[i] = s.publish(publishing, node) })
 	}
 
-	// The publishers keep running while all nodes are killed and resumed. They must be stopped even after an error.
+	// The publishers keep running while all nodes are killed and resumed. An error does not return early here, because
+	// the publishers must first be stopped.
 	err = s.injectFaultsAndSample(ctx)
 	filesAfter, filesErr := s.openFiles()
 	err = cmp.Or(err, filesErr)

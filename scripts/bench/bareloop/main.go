@@ -47,7 +47,7 @@ func run(args []string, out io.Writer) error {
 
 func runDedup(nodesArg, seedArg string, out io.Writer) error {
 	nodes, nodesErr := parseCount("N", nodesArg, degree+1, maxNodes)
-	random, seedErr := parseSeed(seedArg)
+	random, seedErr := randomFromSeed(seedArg)
 	if err := errors.Join(nodesErr, seedErr); err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func runDedup(nodesArg, seedArg string, out io.Writer) error {
 func runAveraging(nodesArg, roundsArg, seedArg string, out io.Writer) error {
 	nodes, nodesErr := parseCount("N", nodesArg, 2, maxNodes)
 	rounds, roundsErr := parseCount("ROUNDS", roundsArg, 1, math.MaxInt32)
-	random, seedErr := parseSeed(seedArg)
+	random, seedErr := randomFromSeed(seedArg)
 	if err := errors.Join(nodesErr, roundsErr, seedErr); err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func parseCount(name, arg string, least, most int) (int, error) {
 	return int(x), nil
 }
 
-func parseSeed(arg string) (*rand.Rand, error) {
+func randomFromSeed(arg string) (*rand.Rand, error) {
 	seed, err := strconv.ParseUint(arg, 10, 64)
 	if err != nil {
 		return nil, fmt.Errorf("SEED is %q; use a whole number, 0 or more", arg)

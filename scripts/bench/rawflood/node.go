@@ -202,8 +202,8 @@ func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), afterBat
 	}
 }
 
-// arrive records a frame and relays it, unless the frame has arrived before. It skips from, the link on which the frame
-// came, which is nil for a frame from a client. The caller holds mu.
+// arrive records a frame and relays it, unless the frame has arrived before. from is the link on which the frame came,
+// or nil for a frame from a client. The frame is not sent back on that link. The caller holds mu.
 func (n *node) arrive(frame []byte, from *link, at int64) {
 	k := key{
 		origin: binary.BigEndian.Uint32(frame[originOffset:]),
