@@ -55,7 +55,7 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 		}
 	}
 
-	t := newTable("Items", "Number", "CPU time", "Number", "CPU time", "Growth")
+	t := newTable("Items", "Small number", "CPU time (small)", "Large number", "CPU time (large)", "Growth")
 	for i, s := range steps {
 		growth := pairedRatio(many[i], few[i], func(seconds float64) float64 { return seconds })
 		fewSeconds, manySeconds := median(few[i]), median(many[i])

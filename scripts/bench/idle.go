@@ -47,8 +47,8 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 		return "", err
 	}
 	idleBytes, changedBytes := member[0], member[1]
-	t.add("One of 1,000 members with `swim`", amount(idleBytes, 2, "bytes"))
-	t.add("The same, once its state has changed", amount(changedBytes, 2, "bytes"))
+	t.add("An entry in a `swim` list of 1,000 members", amount(idleBytes, 2, "bytes"))
+	t.add("Such an entry, once the member's state has changed", amount(changedBytes, 2, "bytes"))
 	return t.String(), nil
 }
 

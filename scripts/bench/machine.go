@@ -39,11 +39,12 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 }
 
 func (b *bench) repetitions() string {
-	usual := fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns())
 	if slices.ContainsFunc(b.contenders, func(c contender) bool { return c.hasExtraRuns }) {
-		return fmt.Sprintf("%s; %d for the throughput of `raw`, `dedup` and `flood`", usual, b.runs*extraRunsFactor)
+		return fmt.Sprintf("%d for the throughput of `raw`, `dedup` and `flood`; "+
+			"%d for other throughputs and for network size; %d for the rest",
+			b.runs*extraRunsFactor, b.runs, b.fewRuns())
 	}
-	return usual
+	return fmt.Sprintf("%d for throughput and network size; %d for the rest", b.runs, b.fewRuns())
 }
 
 // processorName returns the model of the processor, or only its architecture if Linux does not report the model.

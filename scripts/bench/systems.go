@@ -112,7 +112,8 @@ func (b *bench) compareWithMemberlist(ctx context.Context) (string, error) {
 	ourSuspicions := medianOf(ours, lossyRun.suspicions)
 	theirSuspicions := medianOf(theirs, lossyRun.suspicions)
 	ratio := pairedRatio(theirs, ours, lossyRun.seconds)
-	return paragraph("With %d nodes and a latency of 1 ms, the first row takes %s of CPU time. The real memberlist "+
+	return paragraph("For a comparison with the real memberlist, the `consul-lan` scenario also runs with %d nodes "+
+		"and a latency of 1 ms. The simulator takes %s of CPU time. The real memberlist "+
 		"takes %s, which is %s times as much. The simulator has %s false suspicions, and memberlist has %s.",
 		nodes, amount(ourSeconds, 2, "s"), amount(theirSeconds, 2, "s"), number(ratio, 2),
 		number(ourSuspicions, 2), number(theirSuspicions, 2)), nil

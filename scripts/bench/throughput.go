@@ -172,7 +172,7 @@ func (b *bench) batching(ctx context.Context) (string, error) {
 		return "", err
 	}
 
-	t := newTable("`linger`", "CPU time, relative to 0", "Relays, relative to 0", "Time to the last node")
+	t := newTable("`linger`", "Relative CPU time", "Relative number of relays", "Time to the last node")
 	for i, who := range all {
 		runs, baseline := results[who.name], results[all[0].name]
 		cpuRatio := pairedRatio(runs, baseline, result.cpuMicroseconds)
