@@ -122,10 +122,12 @@ func generateDial(s Spec, rng *randomSource) (*Graph, error) {
 	return g, nil
 }
 
+// nobody marks a slot in dialed that is not filled yet.
+const nobody = -1
+
 // dialAmongReachable fills the slots of the reachable nodes with the nodes that they dial. See generateDial for the
 // layout of dialed.
 func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
-	const nobody = -1
 	n := len(dialed) / outbound
 	for e := range dialed {
 		dialed[e] = nobody
@@ -138,18 +140,9 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 		round := turn / n
 		e := u*outbound + round // the slot to fill
 
-		// If all other nodes are neighbors of u already, u has nobody left to dial. It takes over a link instead: draw
-		// nodes until one, v, has dialed u (more than half of them have), and let that link count as dialed by u. This
-		// frees a slot of v, so v must dial again: v becomes u, and the freed slot becomes e.
+		// A node that is linked to all others has nobody left to dial, and passes its turn to another node.
 		for degree[u] == n-1 {
-			v := rng.below(n)
-			dialedByV := dialed[v*outbound : (v+1)*outbound]
-			if k := slices.Index(dialedByV, int32(u)); k >= 0 {
-				dialed[e] = int32(v)
-				u = v
-				e = v*outbound + k
-				dialed[e] = nobody
-			}
+			u, e = takeOverLink(dialed, outbound, u, e, rng)
 		}
 
 		v := drawNonNeighbor(linked, n, int32(u), degree[u], rng)
@@ -157,6 +150,21 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 		dialed[e] = v
 		degree[u]++
 		degree[v]++
+	}
+}
+
+// takeOverLink fills a slot of node u without adding a link. It draws nodes until it finds one that has dialed u, as
+// more than half of them have, and lets that link count as dialed by u. It returns that node and its freed slot.
+func takeOverLink(dialed []int32, outbound, u, slot int, rng *randomSource) (node, freedSlot int) {
+	n := len(dialed) / outbound
+	for {
+		v := rng.below(n)
+		dialedByV := dialed[v*outbound : (v+1)*outbound]
+		if k := slices.Index(dialedByV, int32(u)); k >= 0 {
+			dialed[slot] = int32(v)
+			dialedByV[k] = nobody
+			return v, v*outbound + k
+		}
 	}
 }
 

@@ -68,7 +68,7 @@ type WriteOptions struct {
 	// Node returns the attributes of a node. Edge lists, CSV and TSV use only the label.
 	Node func(id int) NodeInfo
 
-	// Attributes are facts about the graph that are written in this order, except in JSON.
+	// Attributes are facts about the graph as a whole. Every format but JSON keeps their order.
 	//
 	// Deprecated: Use Facts.
 	Attributes []Attribute

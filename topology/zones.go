@@ -79,6 +79,7 @@ func zoneDegree(s Spec, size int) float64 {
 // zonesEdges returns the number of edges within and between the zones.
 func zonesEdges(s Spec) float64 {
 	zones := max(s.int("zones"), 1) // Spec.largestAllowed may pass 0 zones, and the code below divides by this number
+
 	// edgesWithin returns the number of edges inside count zones of the given size.
 	edgesWithin := func(count, size int) float64 { return float64(count*size) * zoneDegree(s, size) / 2 }
 

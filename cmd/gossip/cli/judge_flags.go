@@ -126,9 +126,8 @@ func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 
 func (o *judgeOptions) addLimitFlags(fs *pflag.FlagSet) {
 	number := func(to **float64, high float64, noun string) pflag.Value {
-		return optionalFlag(to, "number", func(arg string) (x float64, err error) {
-			err = flags.Number(&x, 0, 0, high, "number", noun).Set(arg)
-			return x, err
+		return optionalFlag(to, "number", func(arg string) (float64, error) {
+			return flags.ParseNumber(arg, 0, high, noun)
 		})
 	}
 	latency := func(to **time.Duration) pflag.Value {

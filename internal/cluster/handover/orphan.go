@@ -35,7 +35,8 @@ func (in *Handover) AwaitDeletedState(ctx context.Context) error {
 		}
 
 		// The user may have replaced the state with a copy. The node keeps running if it is recorded in that copy.
-		if isRecorded := in.recordedIn() != nil; !isRecorded {
+		isRecorded := in.recordedIn() != nil
+		if !isRecorded {
 			return fmt.Errorf("the state of its network in %s was deleted", in.dir().Path())
 		}
 	}

@@ -31,7 +31,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 			Hint: deadHint(rec, node.ID)}
 	}
 	if status.Suspended {
-		return nil, stalledError(h, node, errors.New("its process is suspended"))
+		return nil, noReplyError(h, node, errors.New("its process is suspended"))
 	}
 
 	request, cancel := RequestContext(ctx, h, node)
@@ -41,7 +41,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 		h.DiscardStatus() // the node has just ended, so a cached status that shows it alive is out of date
 	}
 	if err != nil {
-		return nil, stalledError(h, node, err)
+		return nil, noReplyError(h, node, err)
 	}
 
 	if who := c.Identity(); who.StartID != rec.StartID || who.Node != node.ID {
@@ -65,8 +65,8 @@ func deadHint(rec *record.Network, id int) string {
 		"gossip restart-node %d restarts it; gossip remove-node %[1]d removes it from the network", id)
 }
 
-// stalledError is the error for a node whose process runs but that did not reply.
-func stalledError(h Host, node record.Node, err error) error {
+// noReplyError is the error for a node that seemed alive but did not reply.
+func noReplyError(h Host, node record.Node, err error) error {
 	status := h.Inspect(node)
 	if status.Unreachable != nil {
 		return UnreachableError(node.ID, status.Unreachable)

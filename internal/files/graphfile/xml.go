@@ -68,8 +68,11 @@ func (p *xmlParser) root(e xml.StartElement) error {
 // nil, it is called at the start of each child element. Whatever visit leaves unread of the child is skipped.
 func (p *xmlParser) readContent(visit func(xml.StartElement) error) (string, error) {
 	var text []byte
-	depth := p.depth // the depth of the open element
-	for p.depth >= depth {
+
+	// p.depth follows the decoder, also while visit reads a child. It falls below ownDepth at the element's end tag.
+	ownDepth := p.depth
+	childDepth := ownDepth + 1
+	for p.depth >= ownDepth {
 		token, err := p.decoder.Token()
 		if errors.Is(err, io.EOF) { // the regular end; if an element were still open, err would be a syntax error
 			break
@@ -80,13 +83,13 @@ func (p *xmlParser) readContent(visit func(xml.StartElement) error) (string, err
 			p.depth++
 			if p.depth > maxDepth {
 				err = errTooDeep()
-			} else if p.depth == depth+1 && visit != nil {
+			} else if p.depth == childDepth && visit != nil {
 				err = visit(token)
 			}
 		case xml.EndElement:
 			p.depth--
 		case xml.CharData:
-			if p.depth == depth && len(text) <= maxName {
+			if p.depth == ownDepth && len(text) <= maxName {
 				text = append(text, token...)
 			}
 		}

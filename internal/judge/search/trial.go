@@ -64,17 +64,7 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 		return s.recovery(isLong)
 	}
 
-	// Hold the semaphore until the workload begins, or until the run ends if its setup fails. The wait cannot last
-	// forever, because the runs that hold the semaphore end with ctx.
-	s.setups <- struct{}{}
-	endSetup := sync.OnceFunc(func() { <-s.setups })
-	cfg.Began = func() {
-		t.hasBegun = true
-		endSetup()
-	}
-	t.result, t.err = s.Judge(ctx, cfg, t.logs)
-	endSetup()
-
+	s.judgeTrial(ctx, t, cfg)
 	t.outcome = t.classify(ctx)
 	if t.outcome != failed && t.logs != "" {
 		_ = os.RemoveAll(t.logs) // if this fails, Run removes the parent directory later
@@ -85,11 +75,29 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
 		s.learnStall(lastStall)
 	}
+
+	// A run that ended with an error has no counts, so assume that it has dropped messages.
 	if t.outcome != aborted && (t.err != nil || t.result.Messages.Dropped > 0) {
 		s.hasDropped.Store(true)
 	}
+
 	s.learnLoad(t.outcome)
 	return t
+}
+
+// judgeTrial makes the run of a trial, and sets its result or its error.
+func (s *searcher) judgeTrial(ctx context.Context, t *trial, cfg judge.Config) {
+	// Hold the semaphore until the workload begins, or until the run ends if its setup fails. The wait cannot last
+	// forever, because the runs that hold the semaphore end with ctx.
+	s.setups <- struct{}{}
+	endSetup := sync.OnceFunc(func() { <-s.setups })
+	defer endSetup()
+
+	cfg.Began = func() {
+		t.hasBegun = true
+		endSetup()
+	}
+	t.result, t.err = s.Judge(ctx, cfg, t.logs)
 }
 
 func (t *trial) classify(ctx context.Context) outcome {

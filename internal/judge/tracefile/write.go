@@ -107,13 +107,13 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 		sent := event{at: p.SentAt, kind: trace.Sent, node: p.From, peer: p.To, packet: id, bodyType: p.Type}
 		events = append(events, sent)
 
-		// An EndedAt of 0 means that the packet is in flight, or that it arrived at time 0. Such a packet counts as
-		// received only if it was sent at time 0 and delivered the value.
+		// EndedAt is 0 while a packet is in flight, but also if it arrived at time 0, which only a delivery proves.
+		arrivedAtZero := p.EndedAt == 0 && p.SentAt == 0 && hasDelivered(spread, i)
 		switch {
 		case p.DroppedBy != "":
 			lost := event{at: p.EndedAt, kind: trace.Lost, node: p.From, peer: p.To, packet: id, cause: p.DroppedBy}
 			events = append(events, lost)
-		case p.EndedAt > 0 || (p.SentAt == 0 && hasDelivered(spread, i)):
+		case p.EndedAt > 0 || arrivedAtZero:
 			received := event{at: p.EndedAt, kind: trace.Received, node: p.To, peer: p.From, packet: id}
 			events = append(events, received)
 		}

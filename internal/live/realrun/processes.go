@@ -47,8 +47,8 @@ type processes struct {
 	options NodeOptions
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
-	// isPatient says that the user has set no time limit. The timeout then counts from pendingAt. The wait for the
-	// detection of crashes may get a longer timeout; see waitUntilAllKnow.
+	// isPatient says that the user has set no time limit. A wait may then last longer than timeout, as long as the
+	// nodes have messages pending (see poll), or need the time to detect a crash (see waitUntilAllKnow).
 	isPatient bool
 	// isComparison says that the run belongs to a Comparison. Each message is then published only when the network is
 	// quiet after the previous one. Afterward the run measures round trips, and crashes nodes; see crashToDetect.
@@ -59,8 +59,8 @@ type processes struct {
 	members *memberLog // nil unless failure detection is being measured
 	running *cluster.Network
 
-	// nodes and key are copies from the field running. They can be read while another goroutine applies faults, and
-	// thereby modifies the network.
+	// nodes and key are copies of the network's, so that they can be read while another goroutine applies faults to
+	// the network.
 	nodes []record.Node
 	key   *keytls.Key // the key of the network; nil without TLS
 
@@ -286,15 +286,26 @@ func request[T any](ctx context.Context, node int, ask func(context.Context) (T,
 	return reply, err
 }
 
+// hasTimedOut reports whether a wait that began at start is over. A patient run also waits until no message has been
+// pending for the length of the timeout, but at most for observe.MaxPendingWait.
+func (p *processes) hasTimedOut(start time.Time) bool {
+	waited := time.Since(start)
+	if waited <= p.timeout {
+		return false
+	}
+	if !p.isPatient || waited >= observe.MaxPendingWait {
+		return true
+	}
+	return time.Since(p.pendingAt) > p.timeout
+}
+
 // poll calls check repeatedly until check is done or fails, or until the timeout. The timeout is no error: poll sets
 // p.expired to whether the timeout has passed.
 func (p *processes) poll(ctx context.Context, check func() (done bool, err error)) error {
 	start := time.Now()
 	p.expired = false
 	for wait.Sleep(ctx, 10*time.Millisecond) {
-		wasPendingRecently := time.Since(p.pendingAt) <= p.timeout
-		isExtended := p.isPatient && wasPendingRecently && time.Since(start) < observe.MaxPendingWait
-		p.expired = time.Since(start) > p.timeout && !isExtended
+		p.expired = p.hasTimedOut(start)
 
 		done, err := check()
 		if err != nil {

@@ -52,22 +52,26 @@ func Int(to *int, initial, low, high int) *Value[int] {
 	return New(to, initial, "int", read, strconv.Itoa)
 }
 
-// Number is a flag for a number from low to high. Errors use the noun to say what the value must be.
-// If high is at most 1, the number may be written as a percentage.
+// Number is a flag for a number from low to high; see ParseNumber.
 func Number(to *float64, initial, low, high float64, kind, noun string) *Value[float64] {
-	write := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
-	read := func(arg string) (float64, error) {
-		x, err := text.ParseShare(arg)
-		isMisplacedPercentage := high > 1 && strings.HasSuffix(arg, "%")
-		isInRange := x >= low && x <= high
-		if err != nil || isMisplacedPercentage || !isInRange {
-			return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, write(low), write(high),
-				SuggestPercent(arg, low, high))
-		}
-		return x, nil
-	}
-	return New(to, initial, kind, read, write)
+	read := func(arg string) (float64, error) { return ParseNumber(arg, low, high, noun) }
+	return New(to, initial, kind, read, formatNumber)
 }
+
+// ParseNumber parses a number from low to high. Errors use the noun to say what the value must be.
+// If high is at most 1, the number may be written as a percentage.
+func ParseNumber(arg string, low, high float64, noun string) (float64, error) {
+	x, err := text.ParseShare(arg)
+	isMisplacedPercentage := high > 1 && strings.HasSuffix(arg, "%")
+	isInRange := x >= low && x <= high
+	if err != nil || isMisplacedPercentage || !isInRange {
+		return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, formatNumber(low), formatNumber(high),
+			SuggestPercent(arg, low, high))
+	}
+	return x, nil
+}
+
+func formatNumber(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 
 // SuggestPercent returns a suffix for the error about a fraction that is not between low and high. If the argument
 // lacks only a percent sign, the suffix is like "; did you mean 99.9%?". Otherwise it is "".

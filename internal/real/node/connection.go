@@ -23,8 +23,8 @@ type connection struct {
 	unidentified bool // the caller is foreign, or hung up before the node could identify it
 	foreign      bool // the caller's socket is in another kernel; see peercred.Foreign
 
-	// Node.admit waits until the first request has been read and counted. unblockAdmit ends that wait, and may be called
-	// more than once.
+	// Node.admit waits until the first request has been read and counted. unblockAdmit ends that wait, and may be
+	// called more than once.
 	unblockAdmit func()
 
 	accepted []gossip.Packet // the published messages whose replies are pending

@@ -168,9 +168,13 @@ func (n *Node) introduce(l *link) error {
 	if err := json.Unmarshal(line, &reply); err != nil {
 		return errors.New("the reply is not from a gossip node")
 	}
-	if CheckAddr(reply.FirstAddr) == nil { // FirstAddr is set if the peer knows an older process with this node's ID
+
+	// If the peer knows an older process with this node's ID, it sends the address of that process, which keeps the ID.
+	namesOlderProcess := CheckAddr(reply.FirstAddr) == nil
+	if namesOlderProcess {
 		n.giveUpID(reply.FirstAddr)
 	}
+
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}
@@ -285,8 +289,12 @@ func (n *Node) writeLink(l *link) {
 	_ = l.conn.SetReadDeadline(time.Now().Add(n.cfg.StopTimeout))
 }
 
-// nextChunk records how much of the last chunk was written. It returns the next chunk, and whether the outbox is
-// closed.
+// nextChunk takes how many bytes of the last chunk the link's writer has written. It returns the next chunk, and
+// whether the outbox is closed.
+//
+// The writer calls it whenever it can take more data, so it also does what waits for that moment: it adds the waiting
+// batch, the packets whose latency is over and a due probe to the outbox, and tells the core if the link has room
+// again.
 func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
 	if n.cfg.Compress {
 		n.sendBatch(l)

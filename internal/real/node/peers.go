@@ -26,8 +26,8 @@ type peer struct {
 
 	isVolatile bool // the peer's last Offer or Delta said that the peer cannot write its journal
 
-	// removalRequests counts the /REMOVE requests for this peer that came from unidentified callers. These requests wait
-	// until the peer is dead.
+	// removalRequests counts the /REMOVE requests for this peer that came from unidentified callers. These requests
+	// wait until the peer is dead.
 	removalRequests int64
 }
 

@@ -68,8 +68,12 @@ func (s *scene) placeNames() error {
 		return err
 	}
 	if len(s.nodes) <= maxNamed {
-		for size := maxNameSize; size >= minNameSize && len(s.names) < len(named); size-- {
+		// Use the largest font size in which all names fit, or else the smallest size.
+		for size := maxNameSize; size >= minNameSize; size-- {
 			s.placeNamesInSize(m, named, size)
+			if len(s.names) == len(named) {
+				break
+			}
 		}
 	}
 

@@ -143,8 +143,8 @@ func choosePivots(g *topology.Graph, count int, rng *rand.Rand) (pivots []int, h
 	return pivots, hops, region
 }
 
-// sgdRounds is how often every term is applied. According to the paper, 15 rounds are enough for most
-// graphs, and 30 for all.
+// sgdRounds is how often every term is applied. According to Zheng et al. (see minimizeStress), 15 rounds are
+// enough for most graphs, and 30 for all.
 const sgdRounds = 30
 
 // minimizeStress moves the points to satisfy the terms, by stochastic gradient descent (Zheng, Pawar and Goodman,

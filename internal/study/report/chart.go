@@ -45,21 +45,21 @@ type Figure struct {
 //   - the coverage over time
 func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 	chart := d.Scenario.Chart
-	switch {
-	case chart == TimelineChart, chart == "" && prefersTimeline(d):
-		for _, p := range d.Points { // record both, because a merge of shards may ask for either chart
+	if err := checkChartFlag(d); err != nil {
+		return f, err
+	}
+
+	if chart == TimelineChart || (chart == "" && prefersTimeline(d)) {
+		// Record the coverage curve beside the timeline, because a merge of shards may ask for either chart.
+		for _, p := range d.Points {
 			p.Setup.Timeline = true
 			p.Setup.Curve = p.Publishes()
 		}
 		return Figure{isTimeline: true}, checkTimeline(d)
-	case chart == CoverageChart && d.Scenario.Metric != "":
-		return f, problem.Usagef("--metric does not apply to --chart %s", chart).
-			WithHint("omit --metric, or plot it with --chart " + SweepChart)
-	case chart == SweepChart && !sweepsNumber(d):
-		return f, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
-			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")
-	case chart == "" && prefersLearningCurves(d):
-		return f, nil // for protocols that learn, Report.Chart draws the zero Figure as learning curves
+	}
+	if chart == "" && prefersLearningCurves(d) {
+		learningCurves := Figure{} // if the protocols learn, a figure without an x setting shows the error by cycle
+		return learningCurves, nil
 	}
 
 	// The first numeric setting goes on the x axis, unless --chart asks for the coverage over time. Each combination of
@@ -88,6 +88,19 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 		f.metric = d.Scenario.Metrics[0]
 	}
 	return f, nil
+}
+
+// checkChartFlag refuses a --chart that does not fit --metric or the sweep.
+func checkChartFlag(d *experiment.Design) error {
+	switch chart := d.Scenario.Chart; {
+	case chart == CoverageChart && d.Scenario.Metric != "":
+		return problem.Usagef("--metric does not apply to --chart %s", chart).
+			WithHint("omit --metric, or plot it with --chart " + SweepChart)
+	case chart == SweepChart && !sweepsNumber(d):
+		return problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
+			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")
+	}
+	return nil
 }
 
 // sweepsNumber reports whether some swept setting is a number.
@@ -168,12 +181,13 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 		return r.timelineChart(f), nil
 	}
 
-	// If the figure is still a timeline here, the merged shards have not all recorded one. The coverage over time then
-	// takes its place, unless --chart insists on the timeline or there is no coverage.
-	needsMissingTimeline := f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage"))
+	// Merged shards may lack a timeline. The coverage over time then takes its place, unless --chart asks for the
+	// timeline, or there is no coverage.
+	hasSubstitute := r.design.Scenario.Chart == "" && r.hasMetric("coverage")
 	isOverTime := f.x == ""
+	lacksData := (f.isTimeline && !hasSubstitute) || (isOverTime && r.lacksCurves())
 	switch {
-	case needsMissingTimeline, isOverTime && r.lacksCurves():
+	case lacksData:
 		return render.Chart{}, problem.Usagef("the shards were not made for this chart").
 			WithHint("run them again with the same --plot and --chart")
 	case isOverTime && r.design.AllLearn() && r.Made > 0:

@@ -90,7 +90,8 @@ func (f *scenarioFile) findInput(key, path string) (string, error) {
 			"%s: there is no file %q or %q", key, beside, path)
 	}
 
-	if isInWorkingDir := workingErr == nil; isInWorkingDir {
+	isInWorkingDir := workingErr == nil
+	if isInWorkingDir {
 		hasOtherFileBeside := besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
 		if !hasOtherFileBeside {
 			return path, nil

@@ -172,9 +172,11 @@ func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.Elapse(5 * time.Millisecond)
 	}
 
-	// Node 2 must refuse this message from the future, because it could not forget the message in time. Its store
-	// forgets old messages every 0.1 s (a tenth of Retain), so it holds those of up to 1.1 s: 220 at one per 5 ms.
+	// Node 2 must refuse this message from the future, because it could not forget the message in time.
 	n.Receive(2, 1, MessagePacket(gossip.Relay, "it would stay for ever", int64(n.Now+time.Hour), 1))
+
+	// Node 2 has received more messages than one chunk of its store holds. It forgets old messages every 0.1 s (a
+	// tenth of Retain), so it still has those of up to 1.1 s: 220 at one per 5 ms.
 	assert.Greater(t, n.Node(2).Store().End(), chunkSize)
 	assert.LessOrEqual(t, n.Node(2).Store().Len(), 220, "the store must have only the messages of 1.1 s")
 

@@ -41,6 +41,7 @@ func describeChanges(before, after url.Values, changedByUser string) (notes []st
 		}
 	}
 	if len(Sides(after)) < len(Sides(before)) {
+		// changedByUser is RightPrefix if the user has changed the second run as a whole.
 		note(RightPrefix, "Removed the second run, which is impossible with this choice.")
 	}
 

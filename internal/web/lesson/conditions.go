@@ -22,9 +22,9 @@ import (
 // written value. If the step shows a second run beside the first, the names for that run begin with form.RightPrefix.
 type measurements map[string]float64
 
-// measure makes the given number of runs for each side of the page; sides holds their settings. It returns the
-// measurements of the first run of each side, which the page shows, and the means over all runs. The fractions for
-// written values are not averaged: mean has the same fractions as shown.
+// measure makes the given number of runs for each side of the page; sides holds their settings. Its first result has
+// the measurements of the first run of each side, which the page shows. Its second result has the means over all runs.
+// The fractions for written values are not averaged, so they are the same in both results.
 func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {
@@ -150,6 +150,11 @@ func (s *lessonStep) checkAnswerConditions(m measurements) error {
 	return nil
 }
 
+func notAConditionError(part string) error {
+	return problem.Usagef("%q is not a condition", part).
+		WithHint(`write a metric and a number or a range, like "coverage = 1" or "t_last = 0.1..0.3"`)
+}
+
 // evaluate reports whether a condition such as "coverage = 1 and t_last / right.t_last = 2..3" holds, and
 // describes what was measured. A part about a metric that has no value in the run is false.
 func (m measurements) evaluate(condition string) (holds bool, measured string, _ error) {
@@ -158,10 +163,12 @@ func (m measurements) evaluate(condition string) (holds bool, measured string, _
 	for part := range strings.SplitSeq(condition, " and ") {
 		// A part is "QUANTITY = WANTED". It is cut at the last "=", because a quantity can be a name like "drink=tea".
 		at := strings.LastIndex(part, "=")
+		if at < 0 {
+			return false, "", notAConditionError(part)
+		}
 		matches, ok := parseWanted(strings.TrimSpace(part[at+1:]))
-		if at < 0 || !ok {
-			return false, "", problem.Usagef("%q is not a condition", part).
-				WithHint(`write a metric and a number or a range, like "coverage = 1" or "t_last = 0.1..0.3"`)
+		if !ok {
+			return false, "", notAConditionError(part)
 		}
 
 		quantity := strings.TrimSpace(part[:at])

@@ -7,8 +7,8 @@ import (
 
 // Members says what nodes with a membership know of each other, as a list of changes.
 type Members struct {
-	// StandingLinks says that nodes keep links to their peers. If they do not, each node has so many peers that the
-	// page cannot draw the peers of all nodes.
+	// StandingLinks says that each node has a few peers, and keeps links to them. Otherwise a node sends to any member
+	// that it knows, and the page cannot draw so many peers for all nodes.
 	StandingLinks bool `json:"standing_links"`
 	AllArePeers   bool `json:"all_are_peers"` // all nodes are peers of each other, so no views are listed
 	FullView      bool `json:"full_view"`     // each node tracks the state of every other node
