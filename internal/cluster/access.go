@@ -29,7 +29,7 @@ func (n *Network) hasTLSOnLoopback() bool {
 func (n *Network) resumeAccess(o ResumeOptions) {
 	rec := &n.record
 	if o.SetAccess && n.hasTLSOnLoopback() {
-		rec.KeyFile = "" // whether the nodes need a key is decided anew below
+		rec.KeyFile = "" // the code below sets it again if the nodes need a key
 	}
 
 	// CheckCallers fails if the saved setting relies on the kernel to identify callers, and this kernel cannot do that.

@@ -168,8 +168,8 @@ func (n *Network) saveRecord(next record.Network) error {
 const allowDead, refuseDead = true, false
 
 // checkReplies fails unless each of the given nodes replies, is paused by a fault or, if mayBeDead is set, is dead. It
-// returns the nodes divided into the living and the dead.
-func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (living, dead []int, err error) {
+// returns the live nodes and the dead nodes separately.
+func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (live, dead []int, err error) {
 	dead = []int{} // an empty list in JSON, not null
 	for _, id := range ids {
 		if _, err := n.record.Node(id); err != nil {
@@ -185,14 +185,14 @@ func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (
 	for _, node := range infos {
 		switch {
 		case node.State == NodeRunning, n.record.InFault(fault.Pause, node.ID):
-			living = append(living, node.ID) // paused nodes are informed later
+			live = append(live, node.ID) // paused nodes are informed later
 		case node.State == NodeDead && mayBeDead:
 			dead = append(dead, node.ID)
 		default:
 			return nil, nil, nothingChanged(ctx, node.Problem)
 		}
 	}
-	return living, dead, nil
+	return live, dead, nil
 }
 
 // changePeers saves next, informs the given nodes, and waits for their links. It reports whether the record or a node

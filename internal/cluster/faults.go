@@ -134,7 +134,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange f
 }
 
 // faultsBegunBy returns what the change line[i] adds to the record: one fault, or none if the change only ends a fault.
-// Each occurrence of a repeating fault is recorded anew. isFirst says that line[i] is the first change of its fault.
+// Each occurrence of a repeating fault gets its own record. isFirst says that line[i] is the first change of its fault.
 func faultsBegunBy(line fault.Timeline, i int, run int64) (begin []record.Fault, isFirst bool) {
 	c := line[i]
 	isOfSameFault := func(other fault.Change) bool { return other.Number == c.Number }

@@ -94,12 +94,12 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 }
 
 func (n *Network) summary() Summary {
-	living, unreachable := n.countProcesses()
+	live, unreachable := n.countProcesses()
 	rec := &n.record
 	sum := Summary{
 		Network:     rec.Network,
 		Nodes:       len(rec.Nodes),
-		Alive:       living,
+		Alive:       live,
 		Topology:    rec.Topology,
 		Host:        rec.Host,
 		PortsOrigin: rec.PortsOrigin,
@@ -113,9 +113,9 @@ func (n *Network) summary() Summary {
 	}
 
 	switch {
-	case living+unreachable == 0 && rec.WasStopped():
+	case live+unreachable == 0 && rec.WasStopped():
 		sum.Condition = Stopped
-	case living+unreachable == 0:
+	case live+unreachable == 0:
 		sum.Condition = Died
 	case sum.Alive < sum.Nodes:
 		sum.Condition = PartlyRunning

@@ -60,22 +60,22 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 	}
 
 	err := n.update(ctx, func() error {
-		living, dead, err := n.checkReplies(ctx, n.record.IDs(), allowDead)
+		live, dead, err := n.checkReplies(ctx, n.record.IDs(), allowDead)
 		if err != nil {
 			return err
 		}
-		next, err := n.restructured(spec, living)
+		next, err := n.restructured(spec, live)
 		if err != nil {
 			return err
 		}
 
 		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead}
-		for _, id := range living {
+		for _, id := range live {
 			report.Nodes = append(report.Nodes, NewPeers{ID: id, Peers: next.PeerIDs(id)})
 		}
 
 		return n.changeOrRevert(ctx, func() error {
-			_, err := n.changePeers(ctx, next, living)
+			_, err := n.changePeers(ctx, next, live)
 			return err
 		})
 	})
@@ -83,8 +83,8 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 }
 
 // restructured returns the record with the new topology. Dead nodes have no peers in it.
-func (n *Network) restructured(spec topology.Spec, living []int) (record.Network, error) {
-	spec.N = len(living)
+func (n *Network) restructured(spec topology.Spec, live []int) (record.Network, error) {
+	spec.N = len(live)
 	spec, err := spec.Resolved()
 	if err != nil {
 		return record.Network{}, problem.AsUsage(err)
@@ -97,10 +97,10 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	if err := layout.CheckWeights(&n.record, g); err != nil {
 		return record.Network{}, err
 	}
-	if g.Len() != len(living) {
+	if g.Len() != len(live) {
 		return record.Network{}, problem.Usagef(
 			"the graph has %s, but the network has %s running",
-			text.Amount(g.Len(), "node"), text.Amount(len(living), "node")).
+			text.Amount(g.Len(), "node"), text.Amount(len(live), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
 
@@ -109,9 +109,9 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 		next.Nodes[i].Group = record.NoGroup
 		next.SetPeers(node.ID, nil)
 	}
-	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, living))
+	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, live))
 
-	for _, group := range n.groupByHost(&next, living) { // other hosts are assumed to have the limits of this machine
+	for _, group := range n.groupByHost(&next, live) { // other hosts are assumed to have the limits of this machine
 		cost := host.CostOf(&next, record.IDsOf(group.nodes))
 		if err := cost.CheckLinks(); err != nil {
 			return record.Network{}, err

@@ -44,7 +44,7 @@ type Config struct {
 
 	Timeout time.Duration // how long a client waits for a reply
 
-	// InitTimeout is how long the judge waits for a reply to init or topology. The wait starts anew whenever any node
+	// InitTimeout is how long the judge waits for a reply to init or topology. The wait restarts whenever any node
 	// sends such a reply.
 	InitTimeout time.Duration
 

@@ -55,9 +55,9 @@ func (a *audience) isAmong(i uint32) bool { return a.among == nil || a.among[i] 
 func (a *audience) measures(i uint32) bool { return a.includes(i) && a.isAmong(i) }
 
 // measuredAudience returns how many nodes the metrics of messages count, and how many of them are alive.
-func (s *simulation) measuredAudience() (size, living int) {
+func (s *simulation) measuredAudience() (size, live int) {
 	if s.cfg.Among == nil {
-		return s.audience.size, s.audience.living
+		return s.audience.size, s.audience.live
 	}
 
 	for i := range uint32(s.n) {
@@ -66,8 +66,8 @@ func (s *simulation) measuredAudience() (size, living int) {
 		}
 		size++
 		if !s.faults.down(i) {
-			living++
+			live++
 		}
 	}
-	return size, living
+	return size, live
 }

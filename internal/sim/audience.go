@@ -21,13 +21,13 @@ type audience struct {
 	topics     []string         // the topics that every subscriber has
 
 	size       int // the number of nodes in the audience
-	living     int // the number of live nodes in the audience
+	live       int // the number of live nodes in the audience
 	liveHonest int // the number of live honest nodes, whether or not they subscribe
 }
 
 func (a *audience) prepare(cfg Config) {
 	n := cfg.Graph.Len()
-	*a = audience{size: n, living: n, liveHonest: n}
+	*a = audience{size: n, live: n, liveHonest: n}
 
 	if ids := cfg.Byzantine(); len(ids) > 0 {
 		a.byzantine = nodeMask(ids, n)
@@ -49,7 +49,7 @@ func (a *audience) prepare(cfg Config) {
 	a.isPartial = a.byzantine != nil || a.subscribes != nil
 	if a.isPartial {
 		a.size = len(cfg.Audience())
-		a.living = a.size
+		a.live = a.size
 	}
 }
 
@@ -122,13 +122,13 @@ func (a *audience) topicsOf(i uint32) []string {
 	return a.topics
 }
 
-// addLiving notes that a node has restarted (change is 1) or crashed (change is -1).
-func (a *audience) addLiving(i uint32, change int) {
+// addLive notes that a node has restarted (change is 1) or crashed (change is -1).
+func (a *audience) addLive(i uint32, change int) {
 	if a.isHonest(i) {
 		a.liveHonest += change
 	}
 	if a.includes(i) {
-		a.living += change
+		a.live += change
 	}
 }
 

@@ -34,7 +34,7 @@ func TestLongStorms(t *testing.T) {
 	t.Run("state", TestStateAfterStorms)
 }
 
-// randomFaults returns faults that are all over after two seconds. As in a timeline of a plan, only living
+// randomFaults returns faults that are all over after two seconds. As in a timeline of a plan, only live
 // nodes are paused.
 func randomFaults(rng *rand.Rand, n int) fault.Timeline {
 	moment := func() time.Duration { return time.Duration(rng.Int64N(int64(1900 * ms))) }
@@ -125,7 +125,7 @@ func TestStormsThenCoverage(t *testing.T) {
 					seed, t.Name(), seed+1)
 				r, err := w.Run(t.Context(), cfg)
 				require.NoError(t, err, again)
-				require.Equal(t, n, r.Living, again)
+				require.Equal(t, n, r.Live, again)
 				requireSafe(t, w.sim, again)
 				if !info.Reliable {
 					continue
@@ -206,13 +206,13 @@ func TestAnEmptiedNetwork(t *testing.T) {
 			cfg.Messages = nil
 		}
 		r := run(t, cfg)
-		assert.Equal(t, 4, r.Living)
+		assert.Equal(t, 4, r.Live)
 		if info.Reliable {
 			assert.Equal(t, trace.Quiet, r.End, "%s: the first message is lost", info.Name)
 			requireFigures(t, figures{"accepted": 2, "coverage": 0.5}, r)
 		}
 		cfg.Faults = cfg.Faults[:1]
-		assert.Zero(t, run(t, cfg).Living)
+		assert.Zero(t, run(t, cfg).Live)
 	}
 }
 
@@ -337,7 +337,7 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 				}
 				r := run(t, cfg)
 				name := fmt.Sprintf("%s, %s, synchronous %v", info.Name, kind, synchronous)
-				assert.Equal(t, 20, r.Living, name)
+				assert.Equal(t, 20, r.Live, name)
 				assert.NotEqual(t, trace.Covered, r.End, name)
 				assert.Equal(t, info.Learns(), r.End == trace.Expired, name) // learning has a fixed length
 				if info.Reliable {

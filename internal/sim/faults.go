@@ -25,7 +25,7 @@ type faults struct {
 	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
 	waiting   []func()  // each function passes an event to a paused node; see retryWaiting
 	leaving   *shutdown // nil unless nodes are shutting down
-	living    int       // the number of live nodes
+	live      int       // the number of live nodes
 
 	standingLinks bool // nodes keep their links open, and learn when a link goes up or down
 }
@@ -49,7 +49,7 @@ type linkBreak struct {
 type linkEnd struct{ node, peer uint32 }
 
 func (f *faults) prepare(s *simulation) {
-	*f = faults{sim: s, living: s.n, dead: f.dead, startedAt: f.startedAt} // keeps the slices, to reuse their memory
+	*f = faults{sim: s, live: s.n, dead: f.dead, startedAt: f.startedAt} // keeps the slices, to reuse their memory
 
 	first, _ := s.cfg.Graph.Adjacency()
 	isComplete := first == nil
@@ -213,8 +213,8 @@ func (f *faults) crash(c *fault.Change) {
 		f.sim.observe(trace.Crashed, i, 0, nil)
 		f.sim.tally.nodeEnded(i)
 		f.sim.active.note(i, false)
-		f.living--
-		f.sim.audience.addLiving(i, -1)
+		f.live--
+		f.sim.audience.addLive(i, -1)
 	}
 
 	b := f.breakLinks(c)
@@ -230,8 +230,8 @@ func (f *faults) restart(c *fault.Change) {
 	for _, id := range c.Nodes {
 		f.dead[id-1] = false
 		f.startedAt[id-1] = f.breakCount
-		f.living++
-		f.sim.audience.addLiving(uint32(id-1), 1)
+		f.live++
+		f.sim.audience.addLive(uint32(id-1), 1)
 	}
 
 	for _, id := range c.Nodes {

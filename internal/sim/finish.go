@@ -11,7 +11,7 @@ import (
 func (s *simulation) setMetrics(r *Result) {
 	t := &s.tally
 	r.Seed = s.cfg.Seed
-	r.Living = s.faults.living
+	r.Live = s.faults.live
 	r.Time = s.inUnits(float64(s.now))
 	r.Set("end_time", r.Time)
 	r.Set("events", float64(t.events))
@@ -70,12 +70,12 @@ func (s *simulation) inUnits(ns float64) float64 { return ns / float64(s.timeUni
 func (s *simulation) setSpreadMetrics(r *Result) {
 	numbers, accepted := s.numberMeasuredMessages()
 	r.Set("accepted", float64(accepted))
-	size, living := s.measuredAudience()
-	if accepted == 0 || living == 0 {
+	size, live := s.measuredAudience()
+	if accepted == 0 || live == 0 {
 		return
 	}
 
-	measured := spread.NewTally(accepted, living)
+	measured := spread.NewTally(accepted, live)
 	delays := s.addArrivals(measured, numbers)
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
@@ -91,7 +91,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 
 	r.Hops = measured.Hops()
 	if s.cfg.Curve {
-		r.Curve = CoverageCurve(delays, accepted*living, s.timeUnit())
+		r.Curve = CoverageCurve(delays, accepted*live, s.timeUnit())
 	}
 }
 

@@ -62,9 +62,9 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 	}
 	for i, count := range holders {
 		isLost := count == 0 && i < len(holders)-1 // its origin was down, or all its holders crashed
-		if count != r.Living && !isLost {
+		if count != r.Live && !isLost {
 			return fmt.Sprintf("message %d of %d reached %d of %d live nodes",
-				i+1, len(holders), count, r.Living)
+				i+1, len(holders), count, r.Live)
 		}
 	}
 	return ""
@@ -85,7 +85,7 @@ func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
 	require.NoError(t, err)
 	views.SetMetrics(&r, cfg.Faults)
 	parts, _ := r.Value("components")
-	return parts + float64(r.Living-len(views)) // a node whose view never changes exchanges it with nobody
+	return parts + float64(r.Live-len(views)) // a node whose view never changes exchanges it with nobody
 }
 
 func commandLine(args []string) string {

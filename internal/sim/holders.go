@@ -20,10 +20,10 @@ type unfinished struct {
 	disputed   int // the messages of which the nodes in the audience hold different texts
 }
 
-// add adds a message to the counts (sign is 1), or removes it from them (sign is -1). living is the number of live
+// add adds a message to the counts (sign is 1), or removes it from them (sign is -1). live is the number of live
 // nodes in the audience. To change a messageState, remove it first and add it again afterward.
-func (u *unfinished) add(state *messageState, living, sign int) {
-	if state.holders < living {
+func (u *unfinished) add(state *messageState, live, sign int) {
+	if state.holders < live {
 		u.incomplete += sign
 		if state.sources == 0 {
 			u.sourceless += sign
@@ -60,7 +60,7 @@ func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip
 	if t.accepting >= 0 { // the node is the origin, and accepts the message of beginPublish
 		t.messages[t.accepting].original = m
 		t.indexes[m.Key] = t.accepting
-		t.unfinished.add(&t.messages[t.accepting], t.sim.audience.living, 1)
+		t.unfinished.add(&t.messages[t.accepting], t.sim.audience.live, 1)
 		t.accepting = -1
 		t.accepted++
 	}
@@ -80,7 +80,7 @@ func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip
 // addHolder notes that a node has received (sign is 1) or lost (sign is -1) a message.
 func (t *tally) addHolder(i uint32, state *messageState, m *gossip.Message, sign int) {
 	audience := &t.sim.audience
-	t.unfinished.add(state, audience.living, -1)
+	t.unfinished.add(state, audience.live, -1)
 	if audience.isSource(i, m) {
 		state.sources += sign
 	}
@@ -90,7 +90,7 @@ func (t *tally) addHolder(i uint32, state *messageState, m *gossip.Message, sign
 			state.changed += sign
 		}
 	}
-	t.unfinished.add(state, audience.living, 1)
+	t.unfinished.add(state, audience.live, 1)
 }
 
 // textReplaced notes that a node has replaced its text of a message with m.Text. A message has only two texts, the
@@ -102,13 +102,13 @@ func (t *tally) textReplaced(i uint32, m *gossip.Message) {
 		return
 	}
 
-	t.unfinished.add(state, audience.living, -1)
+	t.unfinished.add(state, audience.live, -1)
 	if t.isChanged(m) {
 		state.changed++
 	} else {
 		state.changed--
 	}
-	t.unfinished.add(state, audience.living, 1)
+	t.unfinished.add(state, audience.live, 1)
 }
 
 // nodeEnded notes that a node has crashed, and has lost its messages and its value of an aggregation.
@@ -128,7 +128,7 @@ func (t *tally) recount() {
 	t.unfinished = unfinished{}
 	for i := range t.messages {
 		if state := &t.messages[i]; state.original != nil {
-			t.unfinished.add(state, t.sim.audience.living, 1)
+			t.unfinished.add(state, t.sim.audience.live, 1)
 		}
 	}
 }

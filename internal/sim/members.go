@@ -213,7 +213,7 @@ func (s *simulation) hasRecovered() bool {
 }
 
 func (s *simulation) overlay() Overlay {
-	o := make(Overlay, s.faults.living)
+	o := make(Overlay, s.faults.live)
 	for i := range s.nodes {
 		if !s.faults.down(uint32(i)) {
 			o[i+1] = gossip.PeerIDs(s.nodes[i].Peers())
@@ -253,7 +253,7 @@ func (s *simulation) setMemberMetrics(r *Result) {
 		r.Set("between_membership", float64(s.tally.betweenMembers))
 	}
 
-	if !s.cfg.Protocol.HasOverlay() || r.Living == 0 {
+	if !s.cfg.Protocol.HasOverlay() || r.Live == 0 {
 		return
 	}
 	overlay := s.overlay()
@@ -270,5 +270,5 @@ func (s *simulation) setMemberMetrics(r *Result) {
 			}
 		}
 	}
-	r.Set("passive_view", float64(passive)/float64(r.Living))
+	r.Set("passive_view", float64(passive)/float64(r.Live))
 }

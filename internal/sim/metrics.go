@@ -220,11 +220,11 @@ var metrics = [...]Metric{
 
 // Result is the result of one run. Times are in rounds in the synchronous model, otherwise in seconds.
 type Result struct {
-	Seed   uint64
-	End    trace.End
-	Time   float64 // when the run ended
-	Living int     // live nodes at the end
-	Hops   []int   // Hops[h] is the number of deliveries at hop h, over all messages
+	Seed uint64
+	End  trace.End
+	Time float64 // when the run ended
+	Live int     // live nodes at the end
+	Hops []int   // Hops[h] is the number of deliveries at hop h, over all messages
 
 	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
 	// a protocol that learns, it is the mean test error by cycle.

@@ -22,7 +22,7 @@ import (
 // per hop.
 //
 // In averaging, nodes act one after the other, and each exchange ends before the next begins (Jelasity et al. 2005,
-// section 3). The order of the nodes is drawn anew in each round, because only then is the variance multiplied by the
+// section 3). The order of the nodes is redrawn in each round, because only then is the variance multiplied by the
 // paper's factor of 0.303 per round; a fixed order would give 0.294. The order is also random if connections are
 // limited, so that no node is always first.
 type rounds struct {

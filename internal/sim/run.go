@@ -225,7 +225,7 @@ func (s *simulation) copiesLinger() bool { return s.links.lingers && s.anyActive
 // endReason returns the reason for the end of a run in which nothing can change any more.
 func (s *simulation) endReason() trace.End {
 	t := &s.tally
-	if t.incomplete == 0 && t.accepted > 0 && s.audience.living > 0 {
+	if t.incomplete == 0 && t.accepted > 0 && s.audience.live > 0 {
 		return trace.Covered
 	}
 

@@ -161,15 +161,15 @@ func (s *simulation) commonState() (common crdt.Hash, most int) {
 // setStateMetrics sets the metrics of the shared state, and corrects r.End, which considers only the messages.
 func (s *simulation) setStateMetrics(r *Result) {
 	_, agreeing := s.commonState()
-	living := s.audience.liveHonest
-	r.Set("agreement", float64(agreeing)/float64(living))
-	if agreeing == living {
+	live := s.audience.liveHonest
+	r.Set("agreement", float64(agreeing)/float64(live))
+	if agreeing == live {
 		r.Set("t_agree", s.inUnits(float64(s.sharing.lastChange-s.sharing.lastWrite)))
 	}
 
 	switch {
 	case r.End == trace.Expired: // the time limit remains the reason
-	case agreeing < living:
+	case agreeing < live:
 		r.End = trace.Stuck
 	case r.End == trace.Quiet && len(s.cfg.Messages) == 0:
 		r.End = trace.Covered

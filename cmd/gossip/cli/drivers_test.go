@@ -17,7 +17,7 @@ import (
 
 // driverOutcome is the part of a run's result that does not depend on the speed of the machine.
 type driverOutcome struct {
-	Living  int
+	Live    int
 	Metrics struct {
 		Accepted, Coverage float64
 		Changed            float64 `json:"changed_delivered"`

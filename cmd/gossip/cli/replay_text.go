@@ -113,10 +113,10 @@ func (t *replayTally) packets() string {
 
 // coverage says how many of the live nodes have the tracked message.
 func (t *replayTally) coverage(h *trace.Header) string {
-	living := h.NumNodes - len(t.uncounted)
+	live := h.NumNodes - len(t.uncounted)
 	for id := range t.crashed {
 		if !t.uncounted[id] {
-			living--
+			live--
 		}
 	}
 
@@ -136,7 +136,7 @@ func (t *replayTally) coverage(h *trace.Header) string {
 	}
 
 	coverage := fmt.Sprintf("at %s of %s live %s (%s)",
-		text.Thousands(len(t.holders)), text.Thousands(living), noun, text.Percent(len(t.holders), living))
+		text.Thousands(len(t.holders)), text.Thousands(live), noun, text.Percent(len(t.holders), live))
 	if changed > 0 {
 		coverage += fmt.Sprintf(", at %s with a changed text", text.Thousands(changed))
 	}

@@ -54,7 +54,7 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 	show := c.progress()
 	wait := observe.WaitOptions{
 		Coverage: 1,
-		Progress: func(reached, living int) { show("reached %d of %s", reached, text.Amount(living, "node")) },
+		Progress: func(reached, live int) { show("reached %d of %s", reached, text.Amount(live, "node")) },
 	}
 
 	cmd := &cobra.Command{

@@ -76,7 +76,7 @@ const infoVariable = "GOSSIP_HANDOVER"
 type Info struct {
 	Dir     struct{ Path string } // the state directory
 	Network string
-	Before  record.Node // this node, with its ID and its previous process; the PID is 0 if it had no process yet
+	Before  record.Node // the record of the node before this start; its PID is 0 at the first start
 	BootNS  int64       // see record.Network
 
 	EndWithParent bool // the node ends when its starter does

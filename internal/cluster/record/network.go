@@ -46,7 +46,7 @@ type Network struct {
 	Forgotten bool  `json:"forgotten,omitempty"` // a user on another machine declared the network stopped
 
 	Host        string `json:"host"`                // the address on which the nodes listen
-	PortsOrigin int    `json:"ports_origin"`        // by default, node i listens on port PortsOrigin + i
+	PortsOrigin int    `json:"ports_origin"`        // the default port of node i is PortsOrigin + i
 	AnyPorts    bool   `json:"any_ports,omitempty"` // the user has left the choice of PortsOrigin to gossip
 
 	Topology   Topology  `json:"topology"`

@@ -9,7 +9,7 @@ import (
 type Plan struct {
 	rate        float64 // the planned false-positive rate
 	hashes      int     // the number of hash functions
-	maxSize     int     // in bits
+	maxSize     int     // the largest size of a filter, in bits
 	fill        float64 // the fraction of set bits that gives the rate
 	bitsPerItem float64
 }

@@ -40,7 +40,7 @@ func TestDeliveriesOfCrashedNodesDoNotCount(t *testing.T) {
 		deliveries, expected int
 	}{
 		"nothing happens":                  {func(*run, *fakeNode) {}, 1, 2},
-		"node 2 crashes":                   {func(r *run, _ *fakeNode) { delete(r.usage.living, 2) }, 0, 1},
+		"node 2 crashes":                   {func(r *run, _ *fakeNode) { delete(r.usage.live, 2) }, 0, 1},
 		"node 2 restarts and has it again": {func(_ *run, n *fakeNode) { n.pid++ }, 1, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -53,11 +53,11 @@ func TestDeliveriesOfCrashedNodesDoNotCount(t *testing.T) {
 			r := &run{network: fakeNetwork{nodes: nodes}, clocks: new(cluster.Clocks),
 				nodes:    []*target{{id: 1, pid: 10}, {id: 2, pid: 20}, {id: 3, pid: 30}},
 				messages: messageTable{key: {Key: key}},
-				usage:    usage{living: map[int]bool{1: true, 2: true, 3: true}}}
+				usage:    usage{live: map[int]bool{1: true, 2: true, 3: true}}}
 			r.countDeliveries(t.Context())
 			test.change(r, nodes[2])
 			r.countDeliveries(t.Context())
-			got := r.messages.totals(r.usage.living)
+			got := r.messages.totals(r.usage.live)
 			assert.Equal(t, []int{test.deliveries, test.expected}, []int{got.deliveries, got.expected})
 			assert.Empty(t, got.latencies, "the message has not reached all nodes")
 		})

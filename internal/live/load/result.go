@@ -88,7 +88,7 @@ func newLatency(sorted []float64) Latency {
 
 // result computes the figures of a run.
 func (r *run) result(interrupted bool) Result {
-	t := r.messages.totals(r.usage.living)
+	t := r.messages.totals(r.usage.live)
 	messages := float64(len(r.messages))
 	deliveries := float64(t.deliveries)
 	seconds := t.span.Seconds()
@@ -96,7 +96,7 @@ func (r *run) result(interrupted bool) Result {
 	result := Result{
 		Network:            r.network.Record().Network,
 		Module:             version.Module(),
-		Nodes:              len(r.usage.living),
+		Nodes:              len(r.usage.live),
 		Messages:           len(r.messages),
 		Complete:           len(t.latencies),
 		SizeBytes:          r.plan.Size,
@@ -273,16 +273,16 @@ type totals struct {
 	latenciesFromPlan []float64 // counted from the time at which each message was to be published
 }
 
-// totals sums up the messages. living holds the IDs of the live nodes.
-func (table messageTable) totals(living map[int]bool) (t totals) {
+// totals sums up the messages. live holds the IDs of the live nodes.
+func (table messageTable) totals(live map[int]bool) (t totals) {
 	if len(table) == 0 {
 		return t
 	}
 
 	spanStart, spanEnd := int64(math.MaxInt64), int64(0)
 	for _, m := range table {
-		receivers := len(living)
-		if living[int(m.Origin)] {
+		receivers := len(live)
+		if live[int(m.Origin)] {
 			receivers--
 		}
 

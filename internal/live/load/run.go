@@ -39,7 +39,7 @@ type run struct {
 
 // usage holds the state of the nodes, and the resources that they have used since the load began.
 type usage struct {
-	living                 map[int]bool  // the IDs of the live nodes
+	live                   map[int]bool  // the IDs of the live nodes
 	pssBytes               int64         // the mean memory of the live nodes; 0 if unknown
 	cpu                    time.Duration // the CPU time of all nodes; 0 if unknown
 	relays, control, bytes int64         // the relays, control packets and bytes that all nodes sent
@@ -81,7 +81,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 
 	storeLimit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
 	bytesPerMessage := storedSize(r.plan.Size)
-	roomInStores := int64(math.MaxInt32) // the room in the fullest store
+	storeCapacity := int64(math.MaxInt32) // the number of messages that still fit into the fullest store
 	for _, info := range r.withoutByzantine(infos) {
 		if info.State != cluster.NodeRunning {
 			if info.ID == r.plan.From {
@@ -98,7 +98,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 			fetched:       info.Messages + info.Status.Forgotten,
 		}
 		freeBytes := max(storeLimit-info.Status.StoredBytes, 0)
-		roomInStores = min(roomInStores, freeBytes/bytesPerMessage)
+		storeCapacity = min(storeCapacity, freeBytes/bytesPerMessage)
 		r.nodes = append(r.nodes, n)
 		if r.plan.From == 0 || r.plan.From == n.id {
 			r.origins = append(r.origins, n)
@@ -110,8 +110,8 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	}
 
 	bytesAtAllNodes := bytesPerMessage * int64(len(r.nodes))
-	roomInMemory := proc.MemoryAvailable() / bytesAtAllNodes
-	return int(min(roomInStores, roomInMemory)), nil
+	memoryCapacity := proc.MemoryAvailable() / bytesAtAllNodes
+	return int(min(storeCapacity, memoryCapacity)), nil
 }
 
 // storedSize estimates how many bytes a message takes at one node: a fifth more than its text, and a fixed overhead.
@@ -156,7 +156,7 @@ func (r *run) measure(ctx context.Context) error {
 	}
 
 	for _, n := range r.nodes {
-		if n.err != nil && r.usage.living[n.id] {
+		if n.err != nil && r.usage.live[n.id] {
 			r.note("warning: %s", text.Printable(n.err.Error()))
 		}
 	}
@@ -323,7 +323,7 @@ func (r *run) countDeliveries(ctx context.Context) {
 	r.fetchDeliveries(ctx)
 
 	countedProcessEnded := func(n *target) bool {
-		return n.countedPID != 0 && (!r.usage.living[n.id] || n.pid != n.countedPID)
+		return n.countedPID != 0 && (!r.usage.live[n.id] || n.pid != n.countedPID)
 	}
 	if !slices.ContainsFunc(r.nodes, countedProcessEnded) {
 		return
@@ -341,7 +341,7 @@ func (r *run) countDeliveries(ctx context.Context) {
 
 func (r *run) fetchDeliveries(ctx context.Context) {
 	for _, n := range r.nodes {
-		if n.err == nil && r.usage.living[n.id] {
+		if n.err == nil && r.usage.live[n.id] {
 			deliveries := n.fetch(ctx, r.network, r.clocks)
 			n.missing -= r.messages.add(n.id, deliveries)
 			n.countedPID = cmp.Or(n.countedPID, n.pid)
@@ -365,7 +365,7 @@ func (r *run) waitForRelays(ctx context.Context) (err error) {
 		}
 		if current.relays == r.usage.relays {
 			// Keep the usage from before this idle interval, but notice the nodes that have exited during it.
-			r.usage.living = current.living
+			r.usage.live = current.live
 			return nil
 		}
 		r.usage = current
@@ -385,7 +385,7 @@ func (r *run) measureUsage(ctx context.Context) (u usage, err error) {
 		return u, err
 	}
 
-	u.living = make(map[int]bool)
+	u.live = make(map[int]bool)
 	var totalPSS, nodesWithPSS int64
 	for _, info := range infos {
 		i, isTarget := slices.BinarySearchFunc(r.nodes, info.ID,
@@ -394,7 +394,7 @@ func (r *run) measureUsage(ctx context.Context) (u usage, err error) {
 			continue
 		}
 
-		u.living[info.ID] = true
+		u.live[info.ID] = true
 		if info.PSSBytes > 0 {
 			totalPSS += info.PSSBytes
 			nodesWithPSS++

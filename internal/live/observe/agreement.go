@@ -48,11 +48,11 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 	request func(*client.Client, context.Context) (T, error)) (replies []reply[T], a Agreement, err error) {
 	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
 		func(node record.Node) bool { return ids != nil && !slices.Contains(ids, node.ID) })
-	living, dead := askEach(network, nodes, func(id int) (T, error) { return Ask(ctx, network, id, request) })
+	live, dead := askEach(network, nodes, func(id int) (T, error) { return Ask(ctx, network, id, request) })
 
 	a = Agreement{Dead: text.OrEmpty(dead), Silent: []int{}}
 	var firstErr error
-	for _, r := range living {
+	for _, r := range live {
 		if r.err != nil {
 			a.Silent = append(a.Silent, r.node)
 			firstErr = cmp.Or(firstErr, r.err)

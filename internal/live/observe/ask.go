@@ -30,13 +30,13 @@ type reply[T any] struct {
 
 // askAll asks all nodes concurrently. It returns the replies of the live nodes, and the IDs of the dead nodes.
 // Both are in the order of node IDs.
-func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
+func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (live []reply[T], dead []int) {
 	return askEach(network, network.Record().Nodes, ask)
 }
 
 // askEach is like askAll, but asks only the given nodes.
 func askEach[T any](network *cluster.Network, nodes []record.Node,
-	ask func(node int) (T, error)) (living []reply[T], dead []int) {
+	ask func(node int) (T, error)) (live []reply[T], dead []int) {
 	replies := parallel.Each(nodes, func(node record.Node) reply[T] {
 		value, err := ask(node.ID)
 		return reply[T]{node.ID, value, err}
@@ -47,9 +47,9 @@ func askEach[T any](network *cluster.Network, nodes []record.Node,
 			dead = append(dead, r.node)
 			continue
 		}
-		living = append(living, r)
+		live = append(live, r)
 	}
-	return living, dead
+	return live, dead
 }
 
 // nodeClient holds the ID of a live node and, in the field named value, a client that is connected to the node. The

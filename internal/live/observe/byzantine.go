@@ -16,8 +16,8 @@ import (
 // remaining subscribers that hold a changed text.
 func (t *Traced) CountHonest(byzantine []int) {
 	t.Byzantine, t.Changed = nil, nil
-	for i := range t.Living {
-		node := &t.Living[i]
+	for i := range t.Live {
+		node := &t.Live[i]
 		node.IsByzantine = slices.Contains(byzantine, node.ID)
 		switch {
 		case node.IsByzantine:
@@ -26,7 +26,7 @@ func (t *Traced) CountHonest(byzantine []int) {
 			t.Changed = append(t.Changed, node.ID)
 		}
 	}
-	t.Summary = Summarize(t.Origin, t.Living)
+	t.Summary = Summarize(t.Origin, t.Live)
 }
 
 func isForged(m wire.TracedMessage) bool { return gossip.IsForged(m.Text) }

@@ -70,8 +70,8 @@ type Moment struct {
 // At returns the time as a duration.
 func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
 
-// Summarize computes the figures of a message. living must list all live nodes, ascending by ID.
-func Summarize(origin int, living []Node) Summary {
+// Summarize computes the figures of a message. live must list all live nodes, ascending by ID.
+func Summarize(origin int, live []Node) Summary {
 	s := Summary{
 		Origin:     origin,
 		Milestones: []Milestone{},
@@ -80,7 +80,7 @@ func Summarize(origin int, living []Node) Summary {
 		Missing:    []int{},
 	}
 
-	for _, node := range living {
+	for _, node := range live {
 		if node.IsByzantine || node.IsOutsider {
 			continue
 		}

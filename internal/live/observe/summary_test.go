@@ -50,7 +50,7 @@ func line() []Node {
 func TestSummarize(t *testing.T) {
 	tests := map[string]struct {
 		origin   int
-		living   []Node
+		live     []Node
 		reached  int
 		coverage float64
 		relays   int
@@ -83,9 +83,9 @@ func TestSummarize(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			s := Summarize(test.origin, test.living)
+			s := Summarize(test.origin, test.live)
 			assert.Equal(t, test.origin, s.Origin)
-			assert.Equal(t, len(test.living), s.Nodes)
+			assert.Equal(t, len(test.live), s.Nodes)
 			assert.Equal(t, test.reached, s.Reached)
 			assert.InDelta(t, test.coverage, s.Coverage, 1e-12)
 			assert.Equal(t, test.relays, s.Relays)
@@ -124,21 +124,21 @@ func TestMilestones(t *testing.T) {
 	assert.Equal(t, []Milestone{at(50, 3, 1), at(90, 5, 4), at(99, 5, 4), at(100, 5, 4)},
 		Summarize(3, line()).Milestones)
 
-	var living []Node
+	var live []Node
 	for id := 1; id <= 200; id++ {
-		living = append(living, Node{ID: id, Arrivals: []Arrival{copyBy(id, 1, gossip.NodeID(id))}})
+		live = append(live, Node{ID: id, Arrivals: []Arrival{copyBy(id, 1, gossip.NodeID(id))}})
 	}
-	living[199].Arrivals = nil
+	live[199].Arrivals = nil
 	assert.Equal(t, []Milestone{at(50, 100, 100), at(90, 180, 180), at(99, 198, 198)},
-		Summarize(1, living).Milestones)
+		Summarize(1, live).Milestones)
 }
 
 // With the same percentage, send-message --wait --coverage waits for as many nodes as the milestone needs.
 func TestMilestonesRoundLikeTheWait(t *testing.T) {
-	var living []Node
+	var live []Node
 	for id := 1; id <= 300; id++ {
-		living = append(living, Node{ID: id, Arrivals: []Arrival{copyBy(0, 1)}})
-		for _, m := range Summarize(1, living).Milestones {
+		live = append(live, Node{ID: id, Arrivals: []Arrival{copyBy(0, 1)}})
+		for _, m := range Summarize(1, live).Milestones {
 			require.Equal(t, new(flags.Fraction(m.Percent)/100).Of(id), m.Nodes, "%d%% of %d", m.Percent, id)
 		}
 	}
@@ -155,7 +155,7 @@ func TestAnyTree(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(t, "nodes")
 		paths := []*gossip.Path{gossip.NewPath([]gossip.NodeID{1})}
-		living := []Node{{ID: 1, Arrivals: []Arrival{{Path: paths[0]}}}}
+		live := []Node{{ID: 1, Arrivals: []Arrival{{Path: paths[0]}}}}
 		extra := 0
 		for id := 2; id <= n; id++ {
 			parent := rapid.IntRange(0, id-2).Draw(t, "parent")
@@ -166,14 +166,14 @@ func TestAnyTree(t *testing.T) {
 				node.Arrivals = append(node.Arrivals, Arrival{Path: path, At: time.Duration(id)})
 				extra++
 			}
-			living = append(living, node)
+			live = append(live, node)
 		}
-		s := Summarize(1, living)
+		s := Summarize(1, live)
 		assert.Equal(t, 1.0, s.Coverage)
 		assert.Len(t, s.Redundant, extra)
 		assert.InDelta(t, float64(extra)/float64(max(n-1, 1)), s.RMR, 1e-9)
 
-		roots := treeOf(living)
+		roots := treeOf(live)
 		require.Len(t, roots, 1)
 		below := 0
 		walk(roots, func(parent int, b *branch) {

@@ -170,8 +170,8 @@ func (t *Traced) markOutsiders(rec record.Network) {
 	}
 	isOutsider := func(id int) bool { return !subscribes(id) }
 
-	for i := range t.Living {
-		node := &t.Living[i]
+	for i := range t.Live {
+		node := &t.Live[i]
 		node.IsOutsider = isOutsider(node.ID)
 		if node.IsOutsider && len(node.Arrivals) > 0 {
 			t.outsiders = append(t.outsiders, node.ID)

@@ -42,7 +42,7 @@ type Traced struct {
 
 	NodeNames map[int]string `json:"node_names,omitempty"` // the names by node ID; see nodename.Table.Name
 
-	Living          []Node `json:"-"` // what each live node knows
+	Live            []Node `json:"-"` // what each live node knows
 	names           nodename.Table
 	outsiders       []int // live nodes that have the message, but do not subscribe to its topic
 	silentOutsiders []int // live nodes that do not reply, and do not subscribe to the topic
@@ -191,14 +191,14 @@ func newTraced(query string, replies []reply[[]wire.TracedMessage], dead []int,
 				node.Arrivals = arrivals(m, sinceAccepted)
 			}
 		}
-		t.Living = append(t.Living, node)
+		t.Live = append(t.Live, node)
 	}
 
 	if clocks.Uncertainty > 0 { // the nodes run on several hosts
 		t.Clocks = clocks
-		restoreCausality(t.Living)
+		restoreCausality(t.Live)
 	}
-	t.Summary = Summarize(message.Origin, t.Living)
+	t.Summary = Summarize(message.Origin, t.Live)
 	return t, nil
 }
 
@@ -220,9 +220,9 @@ func firstArrival(message wire.TracedMessage, replies []reply[[]wire.TracedMessa
 
 // restoreCausality corrects the errors of the clocks: no copy can arrive before the message was delivered at its
 // sender. An arrival that seems earlier is moved to the time of that delivery.
-func restoreCausality(living []Node) {
+func restoreCausality(live []Node) {
 	deliveryAt := make(map[gossip.NodeID]*Arrival)
-	for _, node := range living {
+	for _, node := range live {
 		if len(node.Arrivals) > 0 {
 			deliveryAt[gossip.NodeID(node.ID)] = &node.Arrivals[0]
 		}
@@ -231,7 +231,7 @@ func restoreCausality(living []Node) {
 	// Moving a delivery can make the arrivals that it caused too early, so repeat until nothing moves.
 	for moved := true; moved; {
 		moved = false
-		for _, node := range living {
+		for _, node := range live {
 			for i, a := range node.Arrivals {
 				earliest := time.Duration(0)
 				// Normally the sender's delivery caused this arrival, and so has a shorter path than the arrival. If it

@@ -128,12 +128,12 @@ func TestArrivalsKeepTheirOrder(t *testing.T) {
 	arrival := func(at time.Duration, path ...gossip.NodeID) []Arrival {
 		return []Arrival{{Path: gossip.NewPath(path), At: at}}
 	}
-	living := []Node{{ID: 4, Arrivals: arrival(3, 1, 5, 3, 4)}, {ID: 3, Arrivals: arrival(4, 1, 5, 3)},
+	live := []Node{{ID: 4, Arrivals: arrival(3, 1, 5, 3, 4)}, {ID: 3, Arrivals: arrival(4, 1, 5, 3)},
 		{ID: 1, Arrivals: arrival(0, 1)}, {ID: 2, Arrivals: arrival(-2, 1, 2)},
 		{ID: 5, Arrivals: arrival(7, 1, 5)}, {ID: 6, Arrivals: arrival(9, 1, 5, 6)}}
-	restoreCausality(living)
+	restoreCausality(live)
 	var times []time.Duration
-	for _, node := range living {
+	for _, node := range live {
 		times = append(times, node.Arrivals[0].At)
 	}
 	assert.Equal(t, []time.Duration{7, 7, 0, 0, 7, 9}, times)

@@ -20,7 +20,7 @@ func (t Traced) WriteText(p text.Page) error {
 	p.Printf("\"%s\"%s from %s, accepted %s\n\n",
 		excerpt, MessageSuffix(t.Topic, t.IsUrgent), p.FullName(t.Origin), clock(t.AcceptedNS))
 
-	writeTree(p, treeOf(t.Living), func(b *branch) string {
+	writeTree(p, treeOf(t.Live), func(b *branch) string {
 		if b.delivery != nil {
 			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
 		}
@@ -41,7 +41,7 @@ func (t *Traced) whyNoDelivery(node int) string {
 		return "lost the message and received it again"
 	case slices.Contains(t.Unanswered, node), slices.Contains(t.silentOutsiders, node):
 		return "not responding"
-	case slices.ContainsFunc(t.Living, func(n Node) bool { return n.ID == node }):
+	case slices.ContainsFunc(t.Live, func(n Node) bool { return n.ID == node }):
 		return "no longer has the message"
 	}
 	return "dead or removed"

@@ -28,10 +28,10 @@ type branch struct {
 
 // treeOf puts each node below the node that it got the message from. There is one root, the origin, unless
 // no node has the message or the nodes disagree about the origin.
-func treeOf(living []Node) (roots []*branch) {
+func treeOf(live []Node) (roots []*branch) {
 	var top branch           // a dummy whose children are the roots
 	var path []gossip.NodeID // a buffer that is reused for each node
-	for _, node := range living {
+	for _, node := range live {
 		if len(node.Arrivals) == 0 {
 			continue
 		}
@@ -149,7 +149,7 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 			fmt.Fprintf(out, "  %d -> %d [%s];\n", b.node, child.node, style)
 		}
 	}
-	for _, root := range treeOf(t.Living) {
+	for _, root := range treeOf(t.Live) {
 		writeSubtree(root)
 	}
 

@@ -13,9 +13,9 @@ import (
 )
 
 // draw draws a tree, with the time of each delivery.
-func draw(living []Node) string {
+func draw(live []Node) string {
 	var b strings.Builder
-	writeTree(text.Page{Writer: &b}, treeOf(living), func(b *branch) string {
+	writeTree(text.Page{Writer: &b}, treeOf(live), func(b *branch) string {
 		if b.delivery == nil {
 			return fmt.Sprintf("(%d)", b.node)
 		}
@@ -27,8 +27,8 @@ func draw(living []Node) string {
 func TestTree(t *testing.T) {
 	tree := perfectTree()
 	tests := map[string]struct {
-		living []Node
-		want   string
+		live []Node
+		want string
 	}{
 		"nobody":             {nil, ""},
 		"nobody holds it":    {[]Node{{ID: 1}}, ""},
@@ -52,20 +52,20 @@ func TestTree(t *testing.T) {
 		},
 	}
 	for name, test := range tests {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, draw(test.living)) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, draw(test.live)) })
 	}
 }
 
 func TestDOT(t *testing.T) {
-	dot := func(living []Node, color func(int) string) string {
+	dot := func(live []Node, color func(int) string) string {
 		var b strings.Builder
-		traced := Traced{Text: `say "a\b"`, Summary: Summarize(1, living), Living: living}
+		traced := Traced{Text: `say "a\b"`, Summary: Summarize(1, live), Live: live}
 		require.NoError(t, traced.WriteDOT(&b, color))
 		return b.String()
 	}
-	living := triangle()[:2]
-	living[1].Arrivals = append(living[1].Arrivals, living[1].Arrivals[1])
-	living = append(living, Node{ID: 4})
+	live := triangle()[:2]
+	live[1].Arrivals = append(live[1].Arrivals, live[1].Arrivals[1])
+	live = append(live, Node{ID: 4})
 	assert.Equal(t, `digraph "say \"a\\b\"" {
   node [shape=ellipse];
   1 [label="1", color="red"];
@@ -76,7 +76,7 @@ func TestDOT(t *testing.T) {
   2 -> 1 [style=dashed, color=gray, constraint=false];
   3 -> 2 [style=dashed, color=gray, constraint=false, label="×2"];
 }
-`, dot(living, func(int) string { return "red" }))
+`, dot(live, func(int) string { return "red" }))
 
 	gone := dot([]Node{perfectTree()[0], perfectTree()[3]}, nil)
 	assert.Contains(t, gone, "  2 [label=\"2\", style=dotted];\n")
@@ -87,15 +87,15 @@ func TestDOT(t *testing.T) {
 // A message that went along a line of 40 nodes fits a terminal, and no node is missing.
 func TestDeepTree(t *testing.T) {
 	var path []gossip.NodeID
-	var living []Node
+	var live []Node
 	for id := 1; id <= 40; id++ {
 		path = append(path, gossip.NodeID(id))
-		living = append(living, Node{ID: id, Arrivals: []Arrival{copyBy(id, path...)}})
+		live = append(live, Node{ID: id, Arrivals: []Arrival{copyBy(id, path...)}})
 	}
-	tree := draw(living)
+	tree := draw(live)
 	assert.NotRegexp(t, `.{81}`, tree)
 	assert.Contains(t, tree, "└─ 17 +17ms\n"+strings.Repeat(" ", 48)+"…\n17 +17ms\n└─ 18 +18ms\n")
-	for id := range living {
+	for id := range live {
 		assert.Regexp(t, fmt.Sprintf(`(?m)(^|─ )%d \+`, id+1), tree)
 	}
 }

@@ -32,19 +32,19 @@ func (l *arrivalLog) Observe(r trace.Record) {
 	switch {
 	case r.Kind == trace.Delivered && r.Peer == 0: // it was published here
 		l.index[message.Key] = len(l.messages)
-		living := make([]observe.Node, l.nodes)
-		for i := range living {
-			living[i].ID = i + 1
+		live := make([]observe.Node, l.nodes)
+		for i := range live {
+			live[i].ID = i + 1
 		}
 		l.messages = append(l.messages, observe.Traced{Text: message.Text, AcceptedNS: int64(r.At),
-			Summary: observe.Summary{Origin: int(r.Node)}, Living: living})
+			Summary: observe.Summary{Origin: int(r.Node)}, Live: live})
 	case r.Kind == trace.Received && r.Packet.Kind.Payload():
 		path = path.Append(r.Node)
 	default:
 		return
 	}
 	m := &l.messages[l.index[message.Key]]
-	node := &m.Living[r.Node-1]
+	node := &m.Live[r.Node-1]
 	node.Arrivals = append(node.Arrivals, observe.Arrival{Path: path, At: r.At - time.Duration(m.AcceptedNS)})
 }
 
@@ -64,7 +64,7 @@ func TestMetricsAreThoseOfTheSimulator(t *testing.T) {
 			})
 			require.NoError(t, err)
 			for i, m := range log.messages {
-				log.messages[i].Summary = observe.Summarize(m.Origin, m.Living)
+				log.messages[i].Summary = observe.Summarize(m.Origin, m.Live)
 			}
 			real := outcome{messages: log.messages}
 			real.setSpread()

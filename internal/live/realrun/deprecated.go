@@ -141,11 +141,11 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 		if _, known := index[m.Key]; !known { // the first record of a message is its delivery at the origin
 			index[m.Key] = len(o.messages)
 			o.messages = append(o.messages,
-				observe.Traced{AcceptedNS: int64(r.At), Living: make([]observe.Node, cfg.Graph.Len())})
+				observe.Traced{AcceptedNS: int64(r.At), Live: make([]observe.Node, cfg.Graph.Len())})
 		}
 
 		traced := &o.messages[index[m.Key]]
-		node := &traced.Living[r.Node-1]
+		node := &traced.Live[r.Node-1]
 		if len(node.Arrivals) > 0 {
 			node.WithoutPath++
 		} else if isDelivery {
@@ -157,10 +157,10 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 
 	// Complete the traces with what the records do not tell.
 	for i, m := range o.messages {
-		for k := range m.Living {
+		for k := range m.Live {
 			id := k + 1
-			m.Living[k].ID = id
-			m.Living[k].IsOutsider = !cfg.Subscribes(id)
+			m.Live[k].ID = id
+			m.Live[k].IsOutsider = !cfg.Subscribes(id)
 		}
 		o.messages[i].Origin = cfg.Messages[i].Origin
 		o.messages[i].CountHonest(cfg.Byzantine())
@@ -173,7 +173,7 @@ func spreadOf(m observe.Traced) messageSpread {
 	if m.Reached > 0 {
 		s.LastNS = m.Deliveries[m.Reached-1].TimeNS
 	}
-	for _, node := range m.Living {
+	for _, node := range m.Live {
 		s.Arrivals = append(s.Arrivals, len(node.Arrivals)+node.WithoutPath)
 	}
 	return s

@@ -55,7 +55,7 @@ func (o *outcome) setChangedTexts() {
 	for _, m := range o.messages {
 		counts.Deliveries += m.Reached
 		counts.Held += len(m.Changed)
-		for _, node := range m.Living {
+		for _, node := range m.Live {
 			if node.GotChanged && !node.IsByzantine {
 				counts.Delivered++
 			}

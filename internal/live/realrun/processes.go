@@ -186,7 +186,7 @@ func (p *processes) runWorkload(ctx context.Context) (real outcome, err error) {
 	}
 	for _, node := range p.nodes {
 		if p.running.Alive(node.ID) {
-			real.Living++
+			real.Live++
 		}
 	}
 	return real, err

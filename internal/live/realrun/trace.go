@@ -93,7 +93,7 @@ func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error)
 		ID:         accepted.ID,
 		Text:       messageText,
 		AcceptedNS: acceptedNS,
-		Living:     live,
+		Live:       live,
 		Summary:    observe.Summarize(accepted.Node, live),
 	}, nil
 }
@@ -103,13 +103,13 @@ func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 	limit := time.Duration(end.UnixNano() - message.AcceptedNS)
 	isLate := func(a observe.Arrival) bool { return a.At > limit }
 
-	for i := range message.Living {
-		node := &message.Living[i]
+	for i := range message.Live {
+		node := &message.Live[i]
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
 		if len(node.Arrivals) == 0 { // the node did not have the message yet
 			node.HoldsChanged, node.GotChanged = false, false
 			node.WithoutPath = 0 // it counts duplicates, which came even later than the delivery
 		}
 	}
-	message.Summary = observe.Summarize(message.Origin, message.Living)
+	message.Summary = observe.Summarize(message.Origin, message.Live)
 }

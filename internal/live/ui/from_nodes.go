@@ -73,7 +73,7 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 	longestHop := (latency + forwardingTime).Microseconds()
 
 	deliveredAt := make(map[gossip.NodeID]int64)
-	for _, node := range m.Living {
+	for _, node := range m.Live {
 		for i, a := range node.Arrivals {
 			c := arrivedCopy{path: a.Path, end: max(a.At.Microseconds(), 0), kind: recording.Duplicate}
 			if i == 0 {
@@ -116,13 +116,13 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 // last arrival of the message at any node.
 func addChangedTexts(r *recording.Recording, m observe.Traced, message int, accepted int64) {
 	var last time.Duration
-	for _, node := range m.Living {
+	for _, node := range m.Live {
 		for _, a := range node.Arrivals {
 			last = max(last, a.At)
 		}
 	}
 
-	for _, node := range m.Living {
+	for _, node := range m.Live {
 		index := slices.Index(r.IDs, node.ID)
 		if !node.HoldsChanged || index < 0 {
 			continue

@@ -182,8 +182,8 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 	}
 	r := recording.Recording{IDs: []int{1, 2, 3, 4}}
 	addTraced(&r, []observe.Traced{{Text: "late", AcceptedNS: 5e6, Summary: observe.Summary{Origin: 4},
-		Living: []observe.Node{{ID: 4, Arrivals: []observe.Arrival{arrival(0, 4)}}}},
-		{Text: "m", AcceptedNS: 1e6, Summary: observe.Summary{Origin: 1}, Living: []observe.Node{
+		Live: []observe.Node{{ID: 4, Arrivals: []observe.Arrival{arrival(0, 4)}}}},
+		{Text: "m", AcceptedNS: 1e6, Summary: observe.Summary{Origin: 1}, Live: []observe.Node{
 			{ID: 1, Arrivals: []observe.Arrival{arrival(-1, 1), arrival(9, 1, 2, 3, 1)}},
 			{ID: 3, Arrivals: []observe.Arrival{arrival(8, 1, 2, 3)}},
 		}}}, 0, time.Second)

@@ -16,7 +16,7 @@ func crash(f Fault, net *network) ([]Change, error) {
 	}
 
 	net.excludeSoleSpared()
-	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], living)}), nil
+	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], live)}), nil
 }
 
 // leave is a crash that begins with an orderly shutdown.
@@ -47,7 +47,7 @@ func restart(f Fault, net *network) ([]Change, error) {
 
 func pause(f Fault, net *network) ([]Change, error) {
 	net.excludeSoleSpared()
-	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}), nil
+	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], live)}), nil
 }
 
 // partition draws the groups that the fault lists. The unlisted nodes form one more group. Draws avoid the spared nodes
@@ -101,7 +101,7 @@ func lag(f Fault, net *network) ([]Change, error) {
 }
 
 func reset(f Fault, net *network) ([]Change, error) {
-	return []Change{{At: f.from, Kind: Reset, Nodes: net.pick(f.targets[0], living)}}, nil
+	return []Change{{At: f.from, Kind: Reset, Nodes: net.pick(f.targets[0], live)}}, nil
 }
 
 // beginAndEnd returns the change that begins the fault. If the fault has an end, a second change ends it.

@@ -101,7 +101,7 @@ type candidates uint8
 
 const (
 	liveIfDrawn   candidates = iota // a draw chooses only live nodes, but IDs, "all" and "rest" include crashed nodes
-	living                          // only live nodes
+	live                            // only live nodes
 	crashed                         // only nodes that are down
 	liveOrCrashed                   // all nodes, even in a draw
 )

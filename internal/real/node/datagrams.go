@@ -39,7 +39,7 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.traffic.MemberBytesSent += int64(wire.Size(p))
 	d.line = d.appendAddresses(d.line[:0], p.Control.Members.List)
 	d.line = wire.AppendPacket(d.line, p)
-	d.encoded = gossip.Packet{} // d.line has been overwritten, so send must encode its next packet anew
+	d.encoded = gossip.Packet{} // d.line has been overwritten, so send cannot reuse the cached encoding
 
 	if p.Datagram() {
 		if isSent := d.sendDatagram(to, d.line); isSent {

@@ -45,20 +45,20 @@ func handleSample(ctx context.Context, n *Node, payload []byte, out *bufio.Write
 
 // candidates returns the live members that a filter selects. If the filter is not empty, the node itself is a
 // candidate too, since it can offer a service like any other node.
-func (d *driver) candidates(filter tag.Filter) (living []sample.Candidate) {
+func (d *driver) candidates(filter tag.Filter) (live []sample.Candidate) {
 	for _, m := range d.members() {
 		if m.State == gossip.Alive {
-			living = append(living, sample.Candidate{ID: m.ID, Age: d.core.Age(m, d.clock.now)})
+			live = append(live, sample.Candidate{ID: m.ID, Age: d.core.Age(m, d.clock.now)})
 		}
 	}
 	if len(filter) == 0 {
-		return living
+		return live
 	}
 
 	if !d.draining {
-		living = append(living, sample.Candidate{ID: d.core.ID()})
+		live = append(live, sample.Candidate{ID: d.core.ID()})
 	}
-	return slices.DeleteFunc(living, func(m sample.Candidate) bool {
+	return slices.DeleteFunc(live, func(m sample.Candidate) bool {
 		tags := d.tagsOf(int(m.ID))
 		return !filter.Matches(tag.Texts(tags))
 	})

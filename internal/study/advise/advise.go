@@ -38,9 +38,9 @@ const (
 // validate checks that the fields of a question are consistent. The caller has checked the bounds of each field.
 func (q Question) validate() error {
 	switch {
-	case q.living() < 2:
+	case q.live() < 2:
 		return problem.Usagef("only %v of %d nodes would survive the crash; at least 2 must",
-			q.living(), q.Nodes).
+			q.live(), q.Nodes).
 			WithHint("raise --num-nodes or lower --crash")
 	case q.Topology == topology.Full && q.Degree != 0:
 		return problem.Usagef("--degree cannot be used with --topology full: the degree is fixed").
@@ -64,11 +64,11 @@ func (q Question) crashed() fault.Nodes {
 	return fault.Nodes{Which: fault.Percentage, Percent: math.Round(q.Crash*100*scale) / scale}
 }
 
-// living returns the number of nodes that have not crashed.
-func (q Question) living() float64 { return float64(q.Nodes - q.crashed().Count(q.Nodes)) }
+// live returns the number of nodes that have not crashed.
+func (q Question) live() float64 { return float64(q.Nodes - q.crashed().Count(q.Nodes)) }
 
 // aliveChance is the chance that a peer is alive. Nodes send nothing to a dead peer.
-func (q Question) aliveChance() float64 { return q.living() / float64(q.Nodes) }
+func (q Question) aliveChance() float64 { return q.live() / float64(q.Nodes) }
 
 // arrivalChance is the chance that a peer is alive and a packet to it arrives.
 func (q Question) arrivalChance() float64 { return q.aliveChance() * (1 - q.Loss) }
@@ -112,7 +112,7 @@ type Advice struct {
 	Question
 	canStart func(nodes, links int) bool // see Options
 
-	Living      int             `json:"living"`
+	Live        int             `json:"living"`
 	Seed        uint64          `json:"seed"` // the seed of the simulations
 	Rule        string          `json:"rule"` // how the recommendation was chosen, in words
 	Candidates  []Candidate     `json:"candidates"`
@@ -144,7 +144,7 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 	a := Advice{
 		Question: q,
 		canStart: o.CanStart,
-		Living:   int(q.living()),
+		Live:     int(q.live()),
 		Seed:     o.Seed,
 		Rule:     ruleText(q.Prefer, o.Theory),
 	}

@@ -128,7 +128,7 @@ func TestLongSimulationsAgree(t *testing.T) {
 func TestCrashSparesTheOrigin(t *testing.T) {
 	for crash, down := range map[float64]int{0.3: 30, 0.145: 15, 0.9: 90, 0.001: 0} {
 		q := Question{Nodes: 100, Crash: crash, Reliability: 0.9}
-		assert.EqualValues(t, 100-down, q.living())
+		assert.EqualValues(t, 100-down, q.live())
 		c := candidate(t, "dedup").forQuestion(q)
 		design, err := experiment.ParseDesign(c.checkCommand(1)[2:]...)
 		require.NoError(t, err)

@@ -40,7 +40,7 @@ func (p Prediction) cost() spreadtime.Cost {
 
 	s := p.setting
 	q := s.question
-	net := spreadtime.Network{Living: q.living(), Degree: s.degree, Alive: q.aliveChance(), Loss: q.Loss}
+	net := spreadtime.Network{LiveNodes: q.live(), Degree: s.degree, Alive: q.aliveChance(), Loss: q.Loss}
 	switch {
 	case s.protocol == "antientropy":
 		return net.AntiEntropy()

@@ -130,8 +130,8 @@ func protocols() []Candidate {
 // predictSpread returns the prediction for a message that misses each live node with the chance missed. diesOut is
 // the chance that the message never gets far from its origin.
 func (q Question) predictSpread(missed, diesOut float64) Prediction {
-	missesNone := math.Exp(-(q.living() - 1) * missed) // the origin cannot be missed
-	onlyOrigin := 1 / q.living()
+	missesNone := math.Exp(-(q.live() - 1) * missed) // the origin cannot be missed
+	onlyOrigin := 1 / q.live()
 	return Prediction{
 		Reliability: (1 - diesOut) * missesNone,
 		Coverage:    math.Max((1-diesOut)*(1-missed), onlyOrigin),
@@ -145,7 +145,7 @@ func (q Question) predictRelay(degree float64) Prediction {
 	p := q.predictSpread(missed, diesOut)
 
 	// Each reached node sends to its live peers except the sender. The origin has no sender, which adds one copy.
-	reached := math.Max(1, p.Coverage*q.living()) // rounding can make the product a little less than 1
+	reached := math.Max(1, p.Coverage*q.live()) // rounding can make the product a little less than 1
 	copiesPerNode := degree*q.aliveChance() - 1
 	p.Packets = &Packets{Payload: reached*copiesPerNode + 1}
 	return p
@@ -156,7 +156,7 @@ func (q Question) predictRelay(degree float64) Prediction {
 func (q Question) predictFlood(degree float64) Prediction {
 	p := q.predictRelay(degree)
 	receivesAgain := 1 - math.Pow(1-q.arrivalChance()*p.Coverage, degree-1)
-	p.Payload += p.Coverage * q.living() * receivesAgain
+	p.Payload += p.Coverage * q.live() * receivesAgain
 	return p
 }
 
@@ -164,7 +164,7 @@ func (q Question) predictFlood(degree float64) Prediction {
 // outside the tree carry announcements instead of the message.
 func (q Question) predictPlumtree(degree float64) Prediction {
 	p := q.predictRelay(degree)
-	reached := math.Max(1, p.Coverage*q.living())
+	reached := math.Max(1, p.Coverage*q.live())
 	inTree := reached - 1
 	outsideTree := math.Max(0, p.Payload-inTree)
 
@@ -186,7 +186,7 @@ func (q Question) predictFanout(degree, fanout float64) Prediction {
 	missed := cutOffChance(degree, degree-1, passChance)
 
 	p := q.predictSpread(missed, diesOut)
-	p.Packets = &Packets{Payload: p.Coverage * q.living() * fanout * q.aliveChance()}
+	p.Packets = &Packets{Payload: p.Coverage * q.live() * fanout * q.aliveChance()}
 	return p
 }
 
@@ -216,7 +216,7 @@ func (q Question) mongeringPackets(coverage, k float64) *Packets {
 	// come back from peers that have the message, which takes k/(1-loss) more arrivals. Each push that arrives gets a
 	// reply, which is a control packet.
 	arrivedPerNode := k/(1-q.Loss) + 1
-	arrived := q.living() * coverage * arrivedPerNode
+	arrived := q.live() * coverage * arrivedPerNode
 	return &Packets{Payload: arrived / (1 - q.Loss), Control: arrived}
 }
 
@@ -229,8 +229,8 @@ func (q Question) predictReconciliation(degree, _ float64) Prediction {
 	// In each round, a node sends a request if the chosen peer is alive, and the peer replies if the request arrives.
 	packetsPerRound := q.aliveChance() + q.arrivalChance()
 	replyArrives := q.arrivalChance() * (1 - q.Loss)
-	rounds := math.Log2(q.living()) / replyArrives // an estimate, too low with few peers
-	p.totalPackets = rounds * q.living() * packetsPerRound
+	rounds := math.Log2(q.live()) / replyArrives // an estimate, too low with few peers
+	p.totalPackets = rounds * q.live() * packetsPerRound
 	return p
 }
 

@@ -11,11 +11,11 @@ import (
 
 // WriteText writes the question, the candidates, the recommendation and the notes.
 func (a Advice) WriteText(page text.Page) error {
-	living := text.Thousands(a.Living)
+	live := text.Thousands(a.Live)
 	page.Paragraph(fmt.Sprintf("%s nodes, of which %s have crashed; %s%% packet loss. "+
 		"Target: a message reaches all %s live nodes with probability %v.",
-		text.Thousands(a.Nodes), text.Thousands(a.Nodes-a.Living), text.Number(100*a.Loss),
-		living, a.Reliability))
+		text.Thousands(a.Nodes), text.Thousands(a.Nodes-a.Live), text.Number(100*a.Loss),
+		live, a.Reliability))
 	page.Printf("\n")
 
 	a.table().Write(page)
@@ -35,7 +35,7 @@ func (a Advice) WriteText(page text.Page) error {
 	if len(a.Candidates[0].Checks) == 0 { // the question was for theory alone
 		page.Paragraph(fmt.Sprintf("In the formulas, L = %s live nodes, p = %v (packet loss), "+
 			"f = %v (crashed fraction), a = (1-p)(1-f), d is the degree, and s is the fraction of live "+
-			"nodes that the message misses.", living, a.Loss, a.Crash))
+			"nodes that the message misses.", live, a.Loss, a.Crash))
 		for _, c := range a.Candidates {
 			page.Paragraph(fmt.Sprintf("%s: %s [%s]", c.name(), c.Formula, c.Source))
 		}

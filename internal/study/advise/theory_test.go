@@ -79,7 +79,7 @@ func TestWilson(t *testing.T) {
 func TestOneReachedOfManySendsNothing(t *testing.T) {
 	q := Question{Nodes: 1_000_000, Crash: 0.5068967405871945, Reliability: 0.99}
 	p := candidate(t, "plumtree").atLevel(q, 3).Predicted
-	assert.LessOrEqual(t, p.Coverage*q.living(), 1.0)
+	assert.LessOrEqual(t, p.Coverage*q.live(), 1.0)
 	assert.Zero(t, p.Payload)
 }
 

@@ -281,7 +281,7 @@ func defaultRuns(runTime time.Duration) int {
 	return max(int(budget/runTime), minRuns)
 }
 
-// estimateCompression returns the time that compression adds to a run. Every node compresses each short message anew.
+// estimateCompression returns the time that compression adds to a run. Every node compresses each short message again.
 // For a long message, the simulator reuses the first result, unless linger batches the packets.
 func estimateCompression(s *scenario.Setup) time.Duration {
 	const (

@@ -154,7 +154,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			Hash:   r.Hash,
 			Result: sim.Result{
 				End:      r.End,
-				Living:   r.Living,
+				Live:     r.Live,
 				Hops:     r.Hops,
 				Curve:    r.Curve,
 				Flaps:    r.Flaps,

@@ -58,7 +58,7 @@ type Part struct {
 type partRun struct {
 	Index   int                `json:"index"` // see Shard.indexes
 	End     trace.End          `json:"end"`
-	Living  int                `json:"living"`
+	Live    int                `json:"living"`
 	Metrics map[string]float64 `json:"metrics"`
 	Hops    []int              `json:"hops"`
 	Curve   []sim.Point        `json:"curve,omitempty"`
@@ -86,7 +86,7 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 		p.Runs = append(p.Runs, partRun{
 			Index:    i,
 			End:      run.End,
-			Living:   run.Living,
+			Live:     run.Live,
 			Metrics:  metrics,
 			Hops:     run.Hops,
 			Curve:    run.Curve,

@@ -116,7 +116,7 @@ func (r *Report) writeRuns(w *textfile.CSVWriter) {
 		cells := r.settingTexts(p, settings)
 		for _, run := range p.Runs {
 			row := append(slices.Clone(cells), strconv.Itoa(run.Number+1), strconv.Itoa(r.design.Runs),
-				strconv.FormatUint(run.Seed, 10), string(run.End), strconv.Itoa(run.Living))
+				strconv.FormatUint(run.Seed, 10), string(run.End), strconv.Itoa(run.Live))
 			for _, m := range metrics {
 				row = append(row, optionalCell(run.Value(m.Name)))
 			}

@@ -50,7 +50,7 @@ type runResult struct {
 	Run     int         `json:"run"` // the number of the run, from 1
 	Seed    uint64      `json:"seed"`
 	End     trace.End   `json:"end"`
-	Living  int         `json:"living"` // the number of live nodes at the end
+	Live    int         `json:"living"` // the number of live nodes at the end
 	Metrics text.Object `json:"metrics"`
 	Hops    []int       `json:"hops"`
 	Hash    string      `json:"trace_hash,omitempty"`
@@ -120,12 +120,12 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 
 func newRunResult(run experiment.Run, metrics []sim.Metric) runResult {
 	result := runResult{
-		Run:    run.Number + 1,
-		Seed:   run.Seed,
-		End:    run.End,
-		Living: run.Living,
-		Hops:   text.OrEmpty(run.Hops),
-		Hash:   run.Hash,
+		Run:  run.Number + 1,
+		Seed: run.Seed,
+		End:  run.End,
+		Live: run.Live,
+		Hops: text.OrEmpty(run.Hops),
+		Hash: run.Hash,
 	}
 	for m, value := range run.Values {
 		if slices.Contains(metrics, m) {

@@ -156,7 +156,7 @@ func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.R
 	r, err := w.Run(ctx, cfg)
 
 	suspicions, _ := r.Value("false_suspicions")
-	probes := float64(r.Living) * r.Time // each node sends one probe per second
+	probes := float64(r.Live) * r.Time // each node sends one probe per second
 	measured["false suspicions"] = suspicions / probes
 	return experiment.Run{Result: r, Measured: measured}, err
 }

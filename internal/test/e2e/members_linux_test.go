@@ -57,7 +57,7 @@ func (l *lab) awaitNodes(messages, parts int) {
 	})
 }
 
-// No survivor has a living neighbor in the line.
+// No survivor has a live neighbor in the line.
 func (l *lab) halfAreKilled(args string) {
 	l.start(args + " -n 24")
 	l.do("send-message 1 before")

@@ -67,7 +67,7 @@ func (p *phi) notePause(now, delay time.Duration) {
 //
 // The phi of p.worst is an upper bound for all members that can be convicted (see updateWorst). In most cycles that
 // bound is within the threshold, and convict returns at once. Otherwise it checks each member, and computes p.worst
-// anew from the members that it has not convicted.
+// again from the members that it has not convicted.
 func (p *phi) convict(e gossip.MemberEnv) {
 	now := e.Now()
 	if now < p.quietUntil || p.cfg.phiOf(&p.worst, now) <= p.cfg.threshold {

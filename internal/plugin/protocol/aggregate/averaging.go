@@ -167,8 +167,8 @@ func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Pac
 	}
 }
 
-// replyReceived adapts replyCycles to the time that a reply took. A timely reply ends the wait, and sets replyCycles
-// anew. A late reply raises replyCycles to a value with which the reply would have been in time.
+// replyReceived adapts replyCycles to the time that a reply took. A timely reply ends the wait, and recomputes
+// replyCycles. A late reply raises replyCycles to a value with which the reply would have been in time.
 func (a *averaging) replyReceived(requestCycle uint16) {
 	took := min(a.cycle-requestCycle, maxReplyCycles)
 	switch {

@@ -161,7 +161,7 @@ func (n *node) stopWanting(m *wantedMessage) {
 	}
 }
 
-// reassignRequests stops waiting for the replies of a peer, and chooses anew whom to ask for the messages that the
+// reassignRequests stops waiting for the replies of a peer, and chooses again whom to ask for the messages that the
 // peer has announced. If isGone is true, the peer no longer counts as an announcer. Otherwise it may be asked again.
 func (n *node) reassignRequests(e protocol.Env, peer protocol.NodeID, isGone bool) {
 	for _, m := range slices.Clone(n.agenda) { // a copy, because schedule reorders the agenda

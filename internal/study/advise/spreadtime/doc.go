@@ -1,7 +1,7 @@
 // Package spreadtime predicts from theory how many rounds a message takes in a random regular graph with
 // crashed nodes and packet loss.
 //
-//	net := spreadtime.Network{Living: 900, Degree: 8, Alive: 0.9, Loss: 0.05}
+//	net := spreadtime.Network{LiveNodes: 900, Degree: 8, Alive: 0.9, Loss: 0.05}
 //	fmt.Println(net.Relay(), net.AntiEntropy().Rounds)
 //
 // A round is the interval of a protocol or, if the protocol has none, the latency of a packet. Each prediction is the

@@ -20,7 +20,7 @@ type epidemic struct {
 }
 
 func newEpidemic(n Network) *epidemic {
-	origin := 1 / n.Living // the fraction of the live nodes that has the message at first
+	origin := 1 / n.LiveNodes // the fraction of the live nodes that has the message at first
 	e := &epidemic{
 		Network: n,
 		nodes:   newGroups(n.Degree, n.Alive, 1-origin),
@@ -33,7 +33,9 @@ func newEpidemic(n Network) *epidemic {
 	return e
 }
 
-func (e *epidemic) newCourse() course { return course{missed: []float64{e.missed()}, living: e.Living} }
+func (e *epidemic) newCourse() course {
+	return course{missed: []float64{e.missed()}, live: e.LiveNodes}
+}
 
 // missed returns the fraction of the nodes that lacks the message.
 func (e *epidemic) missed() float64 { return e.nodes.missedShare() }

@@ -4,10 +4,10 @@ import "math"
 
 // Network is a random regular graph in which one live node has a message.
 type Network struct {
-	Living float64 // number of live nodes, at least 2
-	Degree int     // peers of each node, including crashed ones
-	Alive  float64 // fraction of the nodes that is alive, above 0
-	Loss   float64 // chance that a packet is lost, below 1
+	LiveNodes float64 // number of live nodes, at least 2
+	Degree    int     // peers of each node, including crashed ones
+	Alive     float64 // fraction of the nodes that is alive, above 0
+	Loss      float64 // chance that a packet is lost, below 1
 }
 
 // Cost holds the rounds and the packets until all nodes have the message, for a protocol that never stops sending.
@@ -39,10 +39,10 @@ func (n Network) Fanout(fanout int) float64 { return n.forward(fanout).rounds() 
 // forward returns the course of a message that each node forwards once to fanout random peers.
 func (n Network) forward(fanout int) course {
 	degree := float64(n.Degree)
-	others := 1 - 1/n.Living                        // the fraction of the live nodes that is not the origin
+	others := 1 - 1/n.LiveNodes                     // the fraction of the live nodes that is not the origin
 	chance := n.passes() * float64(fanout) / degree // the chance that the message passes a given link
 
-	c := course{missed: []float64{others}, living: n.Living}
+	c := course{missed: []float64{others}, live: n.LiveNodes}
 	silent := 1.0 // the chance that a link has not delivered the message yet
 	for settled := false; !settled; {
 		peerMissed := others * math.Pow(silent, degree-1) // the peer is not the origin, and its other links are silent
@@ -63,7 +63,7 @@ func (n Network) Mongering(k int) float64 {
 	for range maxRounds {
 		e.monger(float64(k))
 		c.add(e.missed())
-		if e.eager*n.Living < 1e-9 { // no eager node is left with a peer that lacks the message
+		if e.eager*n.LiveNodes < 1e-9 { // no eager node is left with a peer that lacks the message
 			break
 		}
 	}
@@ -82,8 +82,8 @@ func (n Network) AntiEntropy() Cost {
 
 	return Cost{
 		Rounds:  c.rounds(),
-		Payload: n.Living * copies / n.arrives(),
-		Control: c.rounds() * n.Living * n.contactPackets(),
+		Payload: n.LiveNodes * copies / n.arrives(),
+		Control: c.rounds() * n.LiveNodes * n.contactPackets(),
 	}
 }
 
@@ -97,9 +97,9 @@ func (n Network) PushPull() Cost {
 	}
 
 	// In each round, every node sends a pull request. A node with the message also pushes it, and answers requests.
-	cost := Cost{Rounds: c.rounds(), Control: c.rounds() * n.Living * n.Alive}
+	cost := Cost{Rounds: c.rounds(), Control: c.rounds() * n.LiveNodes * n.Alive}
 	for _, missed := range c.missed {
-		cost.Payload += c.unfinished(missed) * n.Living * (1 - missed) * n.contactPackets()
+		cost.Payload += c.unfinished(missed) * n.LiveNodes * (1 - missed) * n.contactPackets()
 	}
 	return cost
 }
@@ -112,14 +112,14 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 		// Mongering alone may stall until the next reconciliation, so only a whole period shows convergence.
 		beforePeriod := c
 		for round := 1; round <= period; round++ {
-			cost.Payload += n.Living * e.hot * n.Alive    // the pushes
-			cost.Control += n.Living * e.hot * n.passes() // the feedback
+			cost.Payload += n.LiveNodes * e.hot * n.Alive    // the pushes
+			cost.Control += n.LiveNodes * e.hot * n.passes() // the feedback
 			e.monger(float64(k))
 
 			if round == period {
-				unfinished := -math.Expm1(-n.Living * e.missed()) // the chance that some node still lacks the message
-				cost.Control += unfinished * n.Living * n.contactPackets()
-				cost.Payload += n.Living * e.reconcile() / n.arrives()
+				unfinished := -math.Expm1(-n.LiveNodes * e.missed()) // the chance that some node still lacks the message
+				cost.Control += unfinished * n.LiveNodes * n.contactPackets()
+				cost.Payload += n.LiveNodes * e.reconcile() / n.arrives()
 			}
 			c.add(e.missed())
 		}
@@ -134,7 +134,7 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 // course records how a message spreads, round by round.
 type course struct {
 	missed []float64 // missed[t] is the chance that a live node lacks the message after t rounds
-	living float64   // the number of live nodes
+	live   float64   // the number of live nodes
 }
 
 // residue returns the fraction of the nodes that lacks the message after the last round.
@@ -153,9 +153,9 @@ func (c course) settlesAt(next float64) bool {
 
 	// A tiny change means that the spread has stalled. But the changes are also tiny at the very start, so the test
 	// applies only once more than two nodes have the message.
-	hasSpread := last < 1-2/c.living
+	hasSpread := last < 1-2/c.live
 	hasStalled := hasSpread && last-next < 1e-12*last
-	hasReachedAll := next*c.living < 1e-15
+	hasReachedAll := next*c.live < 1e-15
 	return hasStalled || hasReachedAll || len(c.missed) > maxRounds
 }
 
@@ -163,7 +163,7 @@ func (c course) settlesAt(next float64) bool {
 // message.
 func (c course) unfinished(missed float64) float64 {
 	// The number of deliveries that are still to come is Poisson distributed, so it is 0 with a chance of e^-expected.
-	expected := c.living * (missed - c.residue())
+	expected := c.live * (missed - c.residue())
 	return -math.Expm1(-expected)
 }
 

@@ -29,7 +29,7 @@ func (n Network) Plumtree() float64 {
 
 	// The tree gets further levels as long as the number of nodes that are still to be reached is not negligible.
 	depth := 1
-	for depth < len(c.missed) && n.Living*(c.missed[depth-1]-c.residue()) > negligible {
+	for depth < len(c.missed) && n.LiveNodes*(c.missed[depth-1]-c.residue()) > negligible {
 		depth++
 	}
 	t := newTree(n, depth)
@@ -43,7 +43,7 @@ func (n Network) Plumtree() float64 {
 		// At a depth that the message cannot have reached yet, all nodes wait.
 		waiting = 0
 		for h := 1; h < depth; h++ {
-			nodes := n.Living * (c.missed[h-1] - c.missed[h]) // the nodes at depth h
+			nodes := n.LiveNodes * (c.missed[h-1] - c.missed[h]) // the nodes at depth h
 			if delay := now - h*ticksPerRound; delay >= 0 {
 				nodes *= t.waiting(h, delay)
 			}
