@@ -114,9 +114,10 @@ func (t *Tally) Milestones(message int) (reached []Milestone) {
 
 // Metrics iterates over the metrics that are defined, by their names in results. Times are multiples of unit.
 //
-// Coverage, residue and the times are means over the messages. Such a mean is defined only if every message has a
-// value, except that t_avg skips the messages without a value. Duplicates, the hops and rmr pool the deliveries of all
-// messages.
+// Coverage, residue and the times are means over the messages. The time of a milestone is defined only if every message
+// has reached it, whereas t_avg and t_last skip the messages that never left their origins. Duplicates, the hops and
+// rmr pool the deliveries of all messages. Without a delivery from a peer, t_avg, t_last and the hops are not defined,
+// because a value of 0 would win every comparison.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {
 	return func(yield func(string, float64) bool) {
 		if len(t.messages) == 0 || t.live == 0 {
@@ -145,10 +146,10 @@ func (t *Tally) meanMetrics(unit float64) []metric {
 		t.mean("residue", func(m *progress) (float64, bool) {
 			return float64(t.live-m.reached) / float64(t.live), true
 		}),
-		t.mean("t_last", func(m *progress) (float64, bool) {
-			return float64(m.lastDelay) / unit, m.reached > 0
+		t.meanOfSpread("t_last", func(m *progress) float64 { return float64(m.lastDelay) / unit }),
+		t.meanOfSpread("t_avg", func(m *progress) float64 {
+			return float64(m.delaySum) / float64(m.fromPeers) / unit
 		}),
-		t.meanDelay(unit),
 	}
 
 	for i, percent := range milestonePercents {
@@ -173,30 +174,31 @@ func (t *Tally) mean(name string, valueOf func(*progress) (value float64, define
 	return metric{name: name, value: sum / float64(len(t.messages)), defined: true}
 }
 
-// meanDelay returns t_avg. It ignores the messages that never left their origins, just as the mean delay of one
-// message ignores the nodes that the message did not reach.
-func (t *Tally) meanDelay(unit float64) metric {
+// meanOfSpread averages a value over the messages that have left their origins. It ignores the other messages, just as
+// the delays of one message ignore the nodes that the message did not reach.
+func (t *Tally) meanOfSpread(name string, valueOf func(*progress) float64) metric {
 	sum, count := 0.0, 0
 	for i := range t.messages {
 		if m := &t.messages[i]; m.fromPeers > 0 {
-			sum += float64(m.delaySum) / float64(m.fromPeers) / unit
+			sum += valueOf(m)
 			count++
 		}
 	}
-	return metric{name: "t_avg", value: sum / float64(count), defined: count > 0}
+	return metric{name: name, value: sum / float64(count), defined: count > 0}
 }
 
 // pooledMetrics returns the metrics that take the deliveries of all messages together.
 func (t *Tally) pooledMetrics() []metric {
 	duplicates := float64(t.copies - t.deliveriesFromPeers())
 	duplicatesPerMessageAndNode := duplicates / float64(len(t.messages)) / float64(t.live)
-	meanHop, hasDeliveries := t.MeanHop()
+	meanHop, _ := t.MeanHop()
+	hasSpread := t.deliveriesFromPeers() > 0
 	rmr, hasRedundancy := t.Redundancy()
 
 	return []metric{
 		{"duplicates", duplicatesPerMessageAndNode, true},
-		{"ldh", float64(t.LastHop()), hasDeliveries}, // the last delivery hop
-		{"mean_hop", meanHop, hasDeliveries},
+		{"ldh", float64(t.LastHop()), hasSpread}, // the last delivery hop
+		{"mean_hop", meanHop, hasSpread},
 		{"rmr", rmr, hasRedundancy},
 	}
 }

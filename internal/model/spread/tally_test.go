@@ -41,10 +41,9 @@ func TestMetrics(t *testing.T) {
 			"coverage": 0.5, "residue": 0.5, "duplicates": 0, "rmr": 0, "ldh": 1, "mean_hop": 0.5,
 			"t_avg": 5, "t_last": 5, "t_50": 5}},
 		"the origin is cut off": {tallyOf(4, 0, tree[:1]), metrics{
-			"coverage": 0.25, "residue": 0.75, "duplicates": 0, "ldh": 0, "mean_hop": 0, "t_last": 0}},
+			"coverage": 0.25, "residue": 0.75, "duplicates": 0}},
 		"the origin is the only node": {tallyOf(1, 0, tree[:1]), metrics{
-			"coverage": 1, "residue": 0, "duplicates": 0, "ldh": 0, "mean_hop": 0,
-			"t_last": 0, "t_50": 0, "t_90": 0, "t_99": 0, "t_100": 0}},
+			"coverage": 1, "residue": 0, "duplicates": 0, "t_50": 0, "t_90": 0, "t_99": 0, "t_100": 0}},
 		"the origin has crashed": {tallyOf(3, 3, tree[1:]), metrics{
 			"coverage": 1, "residue": 0, "duplicates": 0, "rmr": 0, "ldh": 2, "mean_hop": 4.0 / 3,
 			"t_avg": 3, "t_last": 6, "t_50": 2, "t_90": 6, "t_99": 6, "t_100": 6}},
@@ -54,6 +53,9 @@ func TestMetrics(t *testing.T) {
 		"one of two messages stops halfway": {tallyOf(4, 6, tree, []delivery{{0, 0}, {1, 5}}), metrics{
 			"coverage": 0.75, "residue": 0.25, "duplicates": 0.25, "rmr": 0.5, "ldh": 2, "mean_hop": 5.0 / 6,
 			"t_avg": 4, "t_last": 5.5, "t_50": 3}},
+		"one of two messages stays at its origin": {tallyOf(4, 3, tree, tree[:1]), metrics{
+			"coverage": 0.625, "residue": 0.375, "duplicates": 0, "rmr": 0, "ldh": 2, "mean_hop": 0.8,
+			"t_avg": 3, "t_last": 6}},
 		"no live node has the message": {tallyOf(2, 0, nil),
 			metrics{"coverage": 0, "residue": 1, "duplicates": 0}},
 		"no live nodes": {tallyOf(0, 0, nil), metrics{}},

@@ -90,12 +90,9 @@ func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
 	}
 	lacks := func(name string) bool { _, has := m[name]; return !has }
 	chains := []string{
-		"t_50 t_90 t_99 t_100 t_last end_time", "t_avg end_time", "mean_hop ldh", "batches messages",
+		"t_50 t_90 t_99 t_100 t_last end_time", "t_avg t_last", "mean_hop ldh", "batches messages",
 		"changed_delivered changed_held", "detect_dead detect_mean detect_last end_time", "test_error test_error_max",
 		"t_agree end_time",
-	}
-	if m["accepted"] == 1 || m["coverage"] == 1 {
-		chains = append(chains, "t_avg t_last")
 	}
 	for _, chain := range chains {
 		names := slices.DeleteFunc(strings.Fields(chain), lacks)
@@ -103,6 +100,7 @@ func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
 			require.LessOrEqual(t, m[names[i-1]], m[names[i]]+rounding, "%s <= %s", names[i-1], names[i])
 		}
 	}
+	require.Equal(t, lacks("t_avg"), lacks("t_last"))
 	require.Equal(t, m["messages"], m["payload_messages"]+m["control_messages"])
 	require.LessOrEqual(t, int(m["accepted"]), len(cfg.Messages)-cfg.Warmup)
 	require.Equal(t, m["agreement"] == 1, !lacks("t_agree"))
