@@ -35,8 +35,42 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 	if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
 		spared = slices.Insert(spared, 0, 1) // at the front, to keep the list ascending
 	}
-	cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...)
-	return err
+	if cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...); err != nil {
+		return err
+	}
+
+	if s.Load.From == "random" {
+		redrawUnavailableOrigins(cfg)
+	}
+	return nil
+}
+
+// redrawUnavailableOrigins gives a message another origin if its origin is down or paused at the time of the message.
+// That happens if a fault names the origin, or has too few other nodes to draw. A message keeps its origin if no honest
+// subscriber is available.
+func redrawUnavailableOrigins(cfg *sim.Config) {
+	draws := rand.New(rand.NewPCG(cfg.Seed, originRedraws))
+	silence := fault.NewSilence(cfg.Faults)
+	var available []int // the possible origins at the time of the message; nil until they are needed
+
+	for i := range cfg.Messages {
+		m := &cfg.Messages[i]
+		hasChanged := silence.Advance(m.At)
+		if hasChanged {
+			available = nil
+		}
+		if !silence.IsSilent(m.Origin) {
+			continue
+		}
+
+		if available == nil {
+			candidates := possibleOrigins(cfg.Graph.Len(), cfg.Subscribers, cfg.Faults.Byzantine())
+			available = slices.DeleteFunc(candidates, silence.IsSilent)
+		}
+		if len(available) > 0 {
+			m.Origin = available[draws.IntN(len(available))]
+		}
+	}
 }
 
 // Workload returns the messages and the subscribers of a run with n nodes. If subscribers is nil, all nodes subscribe.

@@ -33,6 +33,7 @@ const (
 	urgentDraws
 	arrivalDraws
 	amongDraws
+	originRedraws
 )
 
 // Config returns the run with this seed. Several goroutines may call it at once.
