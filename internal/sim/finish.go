@@ -90,6 +90,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	}
 
 	r.Hops = measured.Hops()
+	r.Repairs = s.tally.repairs
 	if s.cfg.Curve {
 		r.Curve = CoverageCurve(delays, accepted*live, s.timeUnit())
 	}

@@ -52,7 +52,7 @@ var metrics = [...]Metric{
 		"with --urgent: t_avg of the messages that are not urgent"},
 	{"t_last", "time", "to the last delivery", demers, spreading,
 		"time from publishing a message to its last delivery at a live node, even if coverage stays " +
-			"below 100%; a spread that stops early therefore lowers the mean"},
+			"below 100%; like t_avg, it leaves out a message that no node received from a peer"},
 	{"t_50", "time", "to 50% coverage", common, spreading,
 		"time from publishing a message until 50% of the live nodes have it"},
 	{"t_90", "time", "to 90% coverage", common, spreading,
@@ -106,7 +106,7 @@ var metrics = [...]Metric{
 	{"lost", "packets", "packets lost", common, always.simulated(),
 		"total packets dropped by packet loss or by a fault"},
 	{"accepted", "texts", "messages accepted", common, spreading,
-		"number of messages that their origin accepted from a client; a crashed origin accepts none"},
+		"number of messages that their origin accepted from a client; a crashed or paused origin accepts none"},
 	{"rejected", "copies", "copies rejected", common, spreading.with(settings.Signatures),
 		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
 			"count as neither deliveries nor duplicates"},
@@ -225,6 +225,8 @@ type Result struct {
 	Time float64 // when the run ended
 	Live int     // live nodes at the end
 	Hops []int   // Hops[h] is the number of deliveries at hop h, over all messages
+
+	Repairs int // the number of deliveries that a reconciliation has made, over all messages
 
 	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
 	// a protocol that learns, it is the mean test error by cycle.

@@ -74,6 +74,9 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 	switch a.Kind {
 	case gossip.Deliver:
 		s.tally.addDelivery(i, s.now, a.Packet.Message, a.Packet.Path)
+		if a.Packet.Kind == gossip.Repair {
+			s.tally.repairs++
+		}
 		// At the origin, a.Peer is 0. The index then wraps around, and record turns it back into 0.
 		s.observe(trace.Delivered, i, uint32(a.Peer)-1, &a.Packet)
 	case gossip.Replace:

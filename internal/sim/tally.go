@@ -46,6 +46,7 @@ type tally struct {
 	deliveryMessages  []int32          // the index of each delivery's message; empty if there is only one message
 	deliveryIsChanged []bool           // whether each delivery had a changed text; empty unless countsChanged
 	deliveriesAtCrash map[uint32]int32 // len(deliveries) at the last crash of each node that has crashed
+	repairs           int              // the number of deliveries that a Repair packet has made
 
 	// These fields cache the sizes of packets.
 	lastControl      sizedPacket      // the last packet that controlSize has measured
@@ -290,6 +291,7 @@ func (t *tally) resetCounts() {
 
 	t.arrived, t.arrivedAtDead = 0, 0
 	t.rejected = 0
+	t.repairs = 0
 	t.resetLoads()
 	clear(t.copiesByNode)
 	t.warmingUp = false

@@ -152,6 +152,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 		run := &Run{
 			Number: r.Index % d.Runs,
 			Hash:   r.Hash,
+			Origin: r.Origin,
 			Result: sim.Result{
 				End:      r.End,
 				Live:     r.Live,
@@ -159,6 +160,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 				Curve:    r.Curve,
 				Flaps:    r.Flaps,
 				Timeline: r.Timeline,
+				Repairs:  r.Repairs,
 			},
 		}
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)

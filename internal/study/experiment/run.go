@@ -12,6 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+	"gossip/topology"
 )
 
 // Run is the result of one run.
@@ -20,6 +22,26 @@ type Run struct {
 	Hash   string // the hash of the run's trace, with --trace-hash
 	sim.Result
 	Measured map[string]float64 // further values that a custom Design.Make has measured, by name
+	Origin   Origin
+}
+
+// Origin says how well connected the origin of a run is. It is the zero value unless a single node publishes all
+// messages to static peers.
+type Origin struct {
+	Degree     int     `json:"degree"`      // the number of the origin's peers
+	MeanDegree float64 `json:"mean_degree"` // the mean number of peers of all nodes
+}
+
+// originOf returns the Origin of a run of a point.
+func originOf(p scenario.Point, graph *topology.Graph) Origin {
+	load := p.Setup.Load
+	if !p.Publishes() || load.DrawsOrigins() || p.HasMembership() {
+		return Origin{}
+	}
+	return Origin{
+		Degree:     graph.Degree(load.Node - 1), // Degree takes an index, and IDs begin at 1
+		MeanDegree: 2 * float64(graph.EdgeCount()) / float64(graph.Len()),
+	}
 }
 
 // Value returns the measured value or metric of that name.
@@ -102,6 +124,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
 	}
 	run.Number = number
+	run.Origin = originOf(d.Points[point], cfg.Graph)
 	return run, nil
 }
 

@@ -66,6 +66,8 @@ type partRun struct {
 
 	Flaps    []sim.Flap    `json:"flaps,omitempty"`
 	Timeline *sim.Timeline `json:"timeline,omitempty"`
+	Origin   Origin        `json:"origin,omitzero"`
+	Repairs  int           `json:"repairs,omitempty"`
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.
@@ -93,6 +95,8 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 			Hash:     run.Hash,
 			Flaps:    run.Flaps,
 			Timeline: run.Timeline,
+			Origin:   run.Origin,
+			Repairs:  run.Repairs,
 		})
 	}
 
