@@ -109,7 +109,7 @@ func (o *figureOptions) plotsCSV() bool { return strings.EqualFold(filepath.Ext(
 // savePlot applies the flags to a chart, and writes it.
 func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	if o.plotsCSV() {
-		return saveFile(o.plot, chart.WriteCSV)
+		return c.saveAndName("the points of the plot", o.plot, chart.WriteCSV)
 	}
 
 	chart.X.Log = o.logX.or(chart.X.Log)
@@ -134,7 +134,7 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	o.omitDefaultTexts(c, &chart)
 
 	format, _ := render.FormatFromPath(o.plot) // checkPlot has found it valid
-	return saveFile(o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
+	return c.saveAndName("the plot", o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
 }
 
 // omitDefaultTexts makes room in a chart that is too small for its texts. It removes the caption, the subtitle and the

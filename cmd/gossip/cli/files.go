@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 )
 
 // fileNoun describes the value of a file flag in error messages.
@@ -44,6 +45,23 @@ func checkWritable(what, path string) error {
 func unwritableError(what string, reason error) error {
 	return problem.Usagef("cannot write %s: %v", what, reason).
 		WithHint("choose a file in an existing, writable directory")
+}
+
+// saveAndName is like saveFile, and then tells the user that the file was written. what names the content of the file,
+// such as "the plot".
+func (c *cli) saveAndName(what, path string, write func(io.Writer) error) error {
+	if err := saveFile(path, write); err != nil {
+		return err
+	}
+	c.noteWritten(what, path)
+	return nil
+}
+
+// noteWritten names a file that the command has written beside its result.
+func (c *cli) noteWritten(what, path string) {
+	if !c.quiet {
+		c.noteUnlessJSON("Wrote %s to %s", what, text.Printable(path))
+	}
 }
 
 // saveFile writes a temporary file and renames it, so that path never holds a partial file. If path is not a regular

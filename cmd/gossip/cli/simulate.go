@@ -45,10 +45,11 @@ The exceptions are --write, --values, --label, --zone-sizes, and the flags that 
 Each number in a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for
 more on sweeps and for scenario files.
 
-Without --metrics, the text has the metrics that fit the settings: detection times and false
-positives for a membership with a crash, agreement for writes, convergence for aggregation, and otherwise
-coverage and delivery times. --metrics all shows every metric, every parameter and the deliveries at each hop. JSON
-and CSV have all metrics unless --metrics names some.
+Without --metrics, the text has the metrics that fit the settings: detection times and false positives for a membership
+with a crash, agreement for writes, convergence for aggregation, and otherwise coverage and delivery times. A sweep
+shows as many of them as fit 80 columns. --metrics all shows every metric, every parameter and the deliveries at each
+hop. JSON and CSV have all metrics unless --metrics names some. A letter after a value refers to a line below the table.
+The text shows the two most important notes, and JSON has all.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor
@@ -157,9 +158,10 @@ func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobr
 
 // runSimulate makes the runs of an experiment and prints the results.
 func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
-	c.noteEach(opts.InputNotes...)
+	inputNotes := opts.InputNotes                      // after an interrupt, opts.design may still be changing opts
 	d, err := parallel.Interruptible(ctx, opts.design) // reading an input from a pipe may block
 	if err != nil {
+		c.noteEach(inputNotes...) // they may explain the error
 		return err
 	}
 	if opts.ui {
@@ -180,7 +182,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 
 	c.setGCPercent(d.GCPercent())
 	opts.printNotes(c, d)
-	if err := opts.writeTrace(ctx, d); err != nil {
+	if err := opts.writeTrace(ctx, c, d); err != nil {
 		return err
 	}
 
@@ -197,7 +199,7 @@ func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.D
 	if err != nil {
 		return err
 	}
-	noteTopology(c, d)
+	c.noteEach(slices.Concat(o.InputNotes, d.Adaptations(), d.ParamWarnings)...)
 	return o.webUI.open(ctx, c, web.Options{}, query)
 }
 
@@ -216,7 +218,6 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 	if err := o.print(c, results); err != nil {
 		return err
 	}
-	o.noteUnmeasured(c, results)
 	if err := o.saveFigure(c, results); err != nil {
 		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
 			"the same --seed repeats the same runs")
@@ -273,19 +274,19 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	case outputText:
 		return r.WriteText(c.page())
 	case outputLaTeX:
-		o.printTableNotes(c, r)
+		for _, note := range r.TableNotes() {
+			c.note("%s", note)
+		}
+		o.noteOmittedRuns(c)
 		return r.WriteLaTeX(c.out)
 	default:
-		o.printTableNotes(c, r)
+		o.noteOmittedRuns(c)
 		return r.WriteMarkdown(c.out)
 	}
 }
 
-// printTableNotes prints the notes that accompany a table in LaTeX or Markdown.
-func (o *simulateOptions) printTableNotes(c *cli, r *report.Report) {
-	for _, note := range r.TableNotes() {
-		c.note("%s", note)
-	}
+// noteOmittedRuns says that a table in LaTeX or Markdown ignores --every-run.
+func (o *simulateOptions) noteOmittedRuns(c *cli) {
 	if o.IsOn("every-run") {
 		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
 	}
@@ -308,10 +309,8 @@ func (o *simulateOptions) check(d *experiment.Design) error {
 	return nil
 }
 
-// printNotes prints what users should know and the result does not say.
+// printNotes prints, before the runs, what users should know and the chosen format of the result does not say.
 func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
-	noteTopology(c, d)
-
 	// The flag keeps only its last value, so only the command line shows whether it was repeated.
 	isPlot := func(arg string) bool { return arg == "--plot" || strings.HasPrefix(arg, "--plot=") }
 	first := slices.IndexFunc(c.args, isPlot)
@@ -320,28 +319,21 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 		c.noteEach("only the last --plot is written, " + o.plot)
 	}
 
-	if !c.wantsJSON() {
-		if !o.Seed.Given {
-			c.noteRandomSeed(o.Seed.Value)
-		}
-		for _, note := range d.Notes {
-			c.note("note: %s", note)
-		}
+	if !o.Seed.Given {
+		c.noteRandomSeed(o.Seed.Value)
 	}
 
-	noteGraphFile(c, d.File)
-	c.noteEach(d.NetworkNotes...)
-	c.noteEach(d.UnusedNotes...)
-}
-
-// noteTopology prints a note if another topology has replaced the default. It also prints how a preset and the
-// parameters were adapted. These notes appear even with -o json, because the changes affect every result.
-func noteTopology(c *cli, d *experiment.Design) {
-	if d.TopologyNote != "" {
-		c.note("note: %s", d.TopologyNote)
+	hasHead := c.output == outputText && o.shard.Count == 0
+	switch {
+	case hasHead: // the head of the text has the adaptations and the readings
+	case c.wantsJSON():
+		// A script may never look at the notes in the JSON, so the notes that affect every result are printed too.
+		c.noteEach(slices.Concat(o.InputNotes, d.Adaptations(), d.ParamWarnings, d.NetworkNotes, d.UnusedNotes)...)
+	case o.shard.Count > 0:
+		c.noteEach(slices.Concat(d.Adaptations(), d.Readings(), d.ParamWarnings, d.UnusedNotes, d.Notes)...)
+	default:
+		c.noteEach(slices.Concat(d.Adaptations(), d.Readings())...)
 	}
-	c.noteEach(d.PresetNotes...)
-	c.noteEach(d.ParamNotes...)
 }
 
 // read fills the scenario from its file and the flags. Without --seed it chooses a seed.

@@ -89,7 +89,7 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 
 // writeTrace writes the trace of the first run, if it was asked for. The file appears only when it is
 // complete.
-func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) error {
+func (o *simulateOptions) writeTrace(ctx context.Context, c *cli, d *experiment.Design) error {
 	if o.trace == "" {
 		return nil
 	}
@@ -101,7 +101,7 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 		return err
 	}
 
-	err = saveFile(o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
+	err = c.saveAndName("the trace", o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
 	if err == nil {
 		return nil
 	}

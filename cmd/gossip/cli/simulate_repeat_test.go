@@ -52,7 +52,7 @@ func TestRepeatingChecksTheInputs(t *testing.T) {
 		"old.json": strings.Replace(results, `"version":"`, `"version":"old `, 1)})
 	again, _ := simulateOutput(t, "--scenario r.json -o json")
 	assert.Equal(t, results, again)
-	_, stderr := simulateOutput(t, "--scenario old.json")
+	_, stderr := simulateOutput(t, "--scenario old.json -o json")
 	assert.Contains(t, stderr, "note: old.json is from gossip old ")
 
 	refusal := func(args ...string) string {

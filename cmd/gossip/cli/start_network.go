@@ -278,6 +278,8 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, plo
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
 		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
+	} else if plotFile.path != "" {
+		c.noteWritten("the graph", plotFile.path)
 	}
 
 	if opts.foreground {

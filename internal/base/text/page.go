@@ -46,13 +46,25 @@ type Table struct {
 // Row appends a row. Its cells must be printable.
 func (t *Table) Row(cells ...string) { t.rows = append(t.rows, cells) }
 
-// Write prints the table, with two spaces between columns.
-func (t *Table) Write(w io.Writer) error {
-	var widths Columns
+// Fits reports whether the table fits into Width, without a second table and without a wrapped cell.
+func (t *Table) Fits() bool {
+	total := 0
+	for _, width := range t.widths() {
+		total += width
+	}
+	return total-columnGap <= Width
+}
+
+func (t *Table) widths() (widths Columns) {
 	for _, row := range t.rows {
 		widths.Fit(row...)
 	}
+	return widths
+}
 
+// Write prints the table, with two spaces between columns.
+func (t *Table) Write(w io.Writer) error {
+	widths := t.widths()
 	if t.Keys > 0 {
 		right := 0 // the total width of the columns up to i, with their gaps
 		for i, width := range widths {
@@ -115,6 +127,6 @@ func (c Columns) Line(cells ...string) string {
 		start += c[i]
 	}
 
-	b.WriteByte('\n')
-	return strings.ReplaceAll(b.String(), NoBreak, " ")
+	line := strings.TrimRight(b.String(), " ") // the last cells may be empty
+	return strings.ReplaceAll(line, NoBreak, " ") + "\n"
 }

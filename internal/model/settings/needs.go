@@ -63,7 +63,7 @@ var (
 		"omit it, or start the network with --compress",
 		func(n *Network) bool { return n.Node.Compress })
 
-	Crash = newNeed("%s has no value, because no node crashes; see --fault", "",
+	Crash = newNeed("%s needs a node that crashes; see --fault", "",
 		func(n *Network) bool { return n.Faults.Crashes(n.Nodes) })
 
 	Corruption = newNeed("%s needs nodes that change texts", "omit it, or add --fault 'corrupt 10%'",

@@ -115,6 +115,9 @@ func differenceText(d *Difference) string {
 		return "-"
 	}
 	words := statText(&d.Stat)
+	if d.Runs > 0 {
+		words += " (in " + text.Amount(d.Runs, "run") + ")"
+	}
 	if d.Mean > 0 {
 		words = "+" + words
 	}
@@ -183,10 +186,27 @@ func (r *Report) writeDifferences(page text.Page) {
 	heading := text.Wrap("Difference from "+r.baselineText(withValue)+", between runs with the same seed:", text.Width)
 	page.Printf("\n%s\n\n", strings.Join(heading, "\n"))
 
-	compared := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return p.baseline == nil })
-	cell := func(p Summary, metric string) string { return differenceText(p.difference(metric)) }
-	r.pointTable(compared, cell).Write(page)
+	r.differenceTable(r.columns()).Write(page)
 	if explanation := r.explainDifferences(r.columns()); explanation != "" {
 		page.Printf("\n%s\n", strings.Join(text.Wrap(explanation, text.Width), "\n"))
 	}
+}
+
+// differenceTable returns a table with a row for each point that has a baseline.
+func (r *Report) differenceTable(columns []sim.Metric) *text.Table {
+	scales := r.scalesOfColumns(columns)
+
+	var rows [][]string
+	for _, p := range r.Points {
+		if p.baseline == nil || len(p.Runs) == 0 {
+			continue
+		}
+
+		row := r.keyCells(p)
+		for k, m := range columns {
+			row = append(row, scales[k].differenceText(p, m.Name))
+		}
+		rows = append(rows, row)
+	}
+	return r.pointTable(columns, rows)
 }

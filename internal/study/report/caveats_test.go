@@ -17,8 +17,8 @@ func notesOf(r *Report) string {
 }
 
 func TestTimesOfRunsThatMissedNodesHaveANote(t *testing.T) {
-	const note = "missed more than 5% of the nodes at 1 of 2 points; the lowest mean coverage is 0.5, with num_nodes 21"
-	for metric, hasNote := range map[string]bool{"t_last": true, "t_50": true, "traffic": false} {
+	const note = "at 1 of 2 points, the times count only the nodes that were reached, and runs missed over 5%"
+	for metric, hasNote := range map[string]bool{"t_last": true, "t_avg": true, "t_50": false, "traffic": false} {
 		d := designOf(t, "line -n 11,21 --metrics "+metric, "crash 11")
 		figureOf(t, d) // the runs record what it needs
 		r := reportOf(t, d)
@@ -32,10 +32,26 @@ func TestTimesOfRunsThatMissedNodesHaveANote(t *testing.T) {
 
 func TestTheUploadOfTheOriginMakesTwoGroups(t *testing.T) {
 	const flags = "line -n 2 --size 1MB --latency 0s --runs 10 --upload "
-	assert.Regexp(t, `two groups of runs, because each run draws the upload of the origin: t_avg is 0.1 s in \d runs `+
-		`with 10MB and 1 s in \d runs with 1MB; .* add 1=10MB to --upload`,
-		notesOf(reportOf(t, designOf(t, flags+"50%=10MB,50%=1MB"))))
+	assert.Contains(t, notesOf(reportOf(t, designOf(t, flags+"50%=10MB,50%=1MB"))),
+		"the times mix runs with a fast origin and runs with a slow one")
 	assert.Empty(t, notesOf(reportOf(t, designOf(t, flags+"1=10MB,rest=1MB"))))
+}
+
+func TestLateRepairHasANote(t *testing.T) {
+	const note = "the coverage includes late repair by reconciliation"
+	for _, c := range []struct {
+		flags, fault string
+		hasNote      bool
+	}{
+		{"random 5 -n 100 --membership hyparview --protocol dedup", "crash 90%", true},
+		{"line --protocol dedup", "partition 1..10 for 5s", true},
+		{"line --protocol dedup", "partition 1..10", false},
+		{"random 5 -n 100 --membership hyparview --protocol dedup", "", false},
+		{"line --protocol antientropy", "partition 1..10 for 5s", false}, // the protocol itself is reconciliation
+	} {
+		notes := reportOf(t, designOf(t, c.flags, c.fault)).Result().Notes
+		assert.Equal(t, c.hasNote, strings.Contains(strings.Join(notes, "\n"), note), c)
+	}
 }
 
 func TestASettingWithoutEffectHasANote(t *testing.T) {
@@ -61,7 +77,6 @@ func TestNotesWhereTheModelLeavesTheRealSystem(t *testing.T) {
 		{"compact blocks", "--preset bitcoin --size 1MB", "--preset bitcoin --size 20KB --param relay=blocks", ""},
 		{"request_timeout=10m", "--protocol inv --size 1MB", "--protocol inv", "pause 2"},
 		{"10 to 15 minutes", "--protocol inv", "--protocol dedup", "reset 1 at 100ms"},
-		{"--from random", "--preset bitcoin -n 200", "--preset bitcoin -n 200 --from random", ""},
 		{"outside 5 to 16", threshold + "3", threshold + "5,16", ""},
 		{"outside 5 to 16", threshold + "20", "--preset chitchat --param phi_threshold=20", ""},
 		{"max_interval=0", "--protocol antientropy", "--protocol antientropy --synchronous", ""},
@@ -81,8 +96,8 @@ func TestWhatNoFalsePositiveProves(t *testing.T) {
 	d, err := experiment.ParseDesign(strings.Fields("--preset consul-lan -n 20 --messages 0 --until 90s --runs 2")...)
 	require.NoError(t, err)
 	r := reportOf(t, d)
-	assert.Contains(t, strings.Join(r.caveats(r.shownMetrics()), "\n"),
-		"no false positive in 1 node-hour: under these conditions the rate is below 3 per node and hour")
+	assert.Contains(t, notesOf(r),
+		"no false positive in 1 node-hour, so the rate is below 3 per node and hour")
 	assert.Subset(t, scenario.MetricNames(r.columns()), []string{"false_alarm_rate", "member_bandwidth"})
 	assert.InEpsilon(t, 151+(2*528+328+4*52)/30, r.Points[0].Metrics["member_bandwidth"].Mean, 0.02)
 }

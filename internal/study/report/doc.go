@@ -1,5 +1,5 @@
-// Package report summarizes the runs of an experiment as text, JSON, CSV or a chart, with notes where a mean is
-// easy to misread.
+// Package report summarizes the runs of an experiment as text, JSON, CSV, a table for a paper, or a chart. Notes
+// say why a value is missing, and where a mean is easy to misread; notes.go ranks them for all formats.
 //
 //	results, err := report.Run(ctx, design, progress)
 //	err = results.WriteText(page)

@@ -47,12 +47,15 @@ func falseRate(d *experiment.Design) string {
 }
 
 // leadingMetrics names the metrics that come before the metrics of messages, most important first. The caller drops
-// those that no run has.
+// those that do not apply to the runs.
 func (r *Report) leadingMetrics() []string {
 	names := append(liarMetrics(), r.membershipMetrics()...)
 	names = append(names, "agreement", "t_agree", "test_error_10", "test_error", "test_error_max")
 	if allPoints(r.design, scenario.Point.Aggregates) {
 		names = append(names, "end_time", "variance_factor", "relative_error", "rank_error")
+	}
+	if slices.ContainsFunc(r.Points, func(p Summary) bool { return p.hasMassError() }) {
+		names = append(names, "mass_error")
 	}
 	return names
 }
@@ -119,71 +122,6 @@ func (r *Report) messageMetrics() []string {
 	return names
 }
 
-// rows lists the metrics in the table of a single point. That table has room for more metrics than the columns of a
-// sweep, so it adds the hops, the number of packets, and the metrics that a user's protocol declares.
-func (r *Report) rows() []sim.Metric {
-	const fewMetrics = 6 // a table with fewer metrics gets the hops and the number of packets
-	if r.design.Scenario.Metrics != nil {
-		return r.design.Scenario.Metrics
-	}
-
-	names := scenario.MetricNames(r.columns())
-	if slices.Contains(names, "coverage") && len(names) < fewMetrics {
-		names = append(names, "mean_hop", "messages")
-	}
-
-	info := r.Points[0].Setup.Protocol.Info()
-	for _, m := range sim.Metrics() {
-		if info.IsAdded && m.IsAmong(info.Metrics) {
-			names = append(names, m.Name)
-		}
-	}
-	return r.measured(names)
-}
-
-// columns lists the metrics in a table of points or runs: those of --metrics, or else the main metrics.
-func (r *Report) columns() []sim.Metric {
-	if r.design.Scenario.Metrics != nil {
-		return r.design.Scenario.Metrics
-	}
-	names := r.leadingMetrics()
-	if r.design.Scenario.ShowsAll {
-		all := scenario.MetricNames(sim.Metrics())
-		return r.measured(append(names, all...))
-	}
-
-	switch {
-	case r.hasMetric("coverage"):
-		names = append(names, r.messageMetrics()...)
-	case r.design.AllLearn():
-		names = append(names, "messages")
-	case !allPoints(r.design, scenario.Point.OnlyRunsMembership): // for example, an aggregation
-		names = append(names, "end_time", "variance_factor", "relative_error", "messages")
-	}
-
-	// If detection is not studied, but a failure detector runs, its main metrics come after the others.
-	if !studiesDetection(r.design) && r.design.AnyPoint(detectsFailures) {
-		names = append(names, "false_positives", "member_bandwidth")
-	}
-	isOnlyAboutDetection := studiesDetection(r.design) && !slices.Contains(names, "coverage")
-	if !isOnlyAboutDetection {
-		names = append(names, "between_messages", "between_bytes")
-	}
-	names = append(names, r.design.Scenario.Metric) // the metric of --metric; measured skips it if it is ""
-	return r.measured(names)
-}
-
-// measured returns the named metrics for which some run has a value, without duplicates.
-func (r *Report) measured(names []string) (metrics []sim.Metric) {
-	for i, name := range names {
-		isFirstMention := slices.Index(names, name) == i
-		if isFirstMention && r.hasMetric(name) {
-			metrics = append(metrics, scenario.MetricNamed(name))
-		}
-	}
-	return metrics
-}
-
 // plottedMetric returns the metric on the y axis of a sweep. That is the figure's metric if it has one. Otherwise it is
 // the first metric about liars or the membership that is above 0 in some run, or else the result of mainMetricOfWork.
 func (r *Report) plottedMetric(f Figure) sim.Metric {
@@ -202,9 +140,9 @@ func (r *Report) plottedMetric(f Figure) sim.Metric {
 		names = append(names, falseRate(d), "false_suspicions", "member_load")
 	}
 
-	for _, m := range r.measured(names) {
-		if r.anyStat(m.Name, func(s *Stat) bool { return s.Max > 0 }) {
-			return m
+	for _, name := range names {
+		if r.anyStat(name, func(s *Stat) bool { return s.Max > 0 }) {
+			return scenario.MetricNamed(name)
 		}
 	}
 	return scenario.MetricNamed(r.mainMetricOfWork(f))

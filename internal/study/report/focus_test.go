@@ -32,7 +32,7 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 		d := designOf(t, c.flags, c.fault)
 		figureOf(t, d) // the runs record what it needs
 		r := reportOf(t, d)
-		assert.Regexp(t, "^"+c.leading, strings.Join(scenario.MetricNames(r.columns()), " "), c.flags)
+		assert.Regexp(t, "^"+c.leading, strings.Join(scenario.MetricNames(r.mainMetrics()), " "), c.flags)
 		assert.Equal(t, c.plotted, r.plottedMetric(figureOf(t, r.design)).Name, c)
 	}
 }
@@ -98,7 +98,7 @@ func TestNotesBeforeTheRuns(t *testing.T) {
 
 func TestNotesAboutRunsThatStoppedEarly(t *testing.T) {
 	caveats := func(coverage ...float64) string {
-		d := designOf(t, "")
+		d := designOf(t, "--metrics coverage,t_90,t_last")
 		d.Runs = len(coverage)
 		var runs []*experiment.Run
 		for _, value := range coverage {
@@ -113,10 +113,10 @@ func TestNotesAboutRunsThatStoppedEarly(t *testing.T) {
 		return strings.Join(New(d, runs).Result().Notes, "\n")
 	}
 	assert.Empty(t, caveats(1, 0.9, 0.95))
-	assert.Empty(t, caveats(0.01, 0.05, 0.1), "all runs stopped early")
+	assert.NotContains(t, caveats(0.01, 0.05, 0.1), "the means mix", "all runs stopped early")
 	notes := caveats(1, 0.05, 0.95, 0.001, 1)
-	assert.Contains(t, notes, "in 2 of 5, at a coverage of at most 0.05, and the others reached at least 0.95")
-	assert.Contains(t, notes, "t_last is below t_90 because it includes 2 runs")
+	assert.Contains(t, notes, "the means mix runs that spread with runs that stopped early")
+	assert.Contains(t, notes, "no value for t_90 in some runs: the coverage stayed too low")
 }
 
 func TestRatesAndTotalsOfAMembership(t *testing.T) {
@@ -134,6 +134,6 @@ func TestRatesAndTotalsOfAMembership(t *testing.T) {
 	ofMessages := mean(long, "between_messages") - mean(long, "between_membership")
 	assert.Positive(t, ofMessages)
 	assert.Less(t, ofMessages, mean(long, "messages"))
-	assert.Contains(t, strings.Join(long.caveats(long.shownMetrics()), "\n"),
+	assert.Contains(t, strings.Join(long.Result().Notes, "\n"),
 		"between_messages includes the packets of the membership")
 }

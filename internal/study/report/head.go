@@ -12,11 +12,13 @@ import (
 
 // This file lists the settings above the table of results.
 
-// head returns the table above the results. It lists what varies, and what all points have in common.
-func (r *Report) head() *text.Table {
+// head returns the table above the results. It lists what varies, and what all points have in common. shown
+// names the metrics in the table of results.
+func (r *Report) head(shown []string) *text.Table {
 	var t text.Table
 	r.addSettingRows(&t)
-	r.addRunRows(&t)
+	r.addInputRows(&t)
+	r.addRunRows(&t, shown)
 	return &t
 }
 
@@ -59,12 +61,21 @@ func (r *Report) addSettingRows(t *text.Table) {
 	}
 }
 
-// addRunRows adds the rows that say how the runs were made, and how they ended.
-func (r *Report) addRunRows(t *text.Table) {
+// addInputRows adds the rows that say how the settings were adapted, and how names and input files were read.
+func (r *Report) addInputRows(t *text.Table) {
+	for _, adaptation := range r.design.Adaptations() {
+		t.Row("adapted", text.Printable(adaptation))
+	}
+	for _, reading := range r.design.Readings() {
+		t.Row("input", text.Printable(reading))
+	}
 	if summary := r.design.Scenario.Data.Summary; summary != "" {
 		t.Row("data", text.Printable(summary))
 	}
+}
 
+// addRunRows adds the rows that say how the runs were made, and how they ended.
+func (r *Report) addRunRows(t *text.Table, shown []string) {
 	model := "asynchronous, times in seconds"
 	if r.design.Scenario.IsSynchronous() {
 		model = "synchronous, times in rounds"
@@ -74,6 +85,9 @@ func (r *Report) addRunRows(t *text.Table) {
 	}
 	t.Row("model", model)
 
+	if origin := r.originRow(shown); origin != "" {
+		t.Row("origin", origin)
+	}
 	for _, f := range r.design.TypedFaults() {
 		t.Row("fault", f)
 	}

@@ -22,9 +22,9 @@ type Result struct {
 	TraceHash   string            `json:"trace_hash,omitempty"`
 	Data        scenario.DataInfo `json:"data,omitzero"` // only if a protocol learns
 
-	// Notes are about means that are easy to misread.
-	Notes []string `json:"notes,omitempty"`
-	// Warnings are about limits of the model, and about nodes that the times omit.
+	// Warnings has the notes about limits of the model, and about nodes that the times omit. Notes has all other notes.
+	// In both lists, the most important note comes first.
+	Notes    []string `json:"notes,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
 
 	Baseline text.Object `json:"baseline,omitempty"` // the values of --baseline
@@ -42,6 +42,7 @@ type pointResult struct {
 	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
 	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
 	Results []runResult       `json:"results,omitempty"` // the individual runs, with --every-run
+	Notes   []string          `json:"notes,omitempty"`   // the caveats that concern only some points, including this one
 
 	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
 }
@@ -59,7 +60,6 @@ type runResult struct {
 // Result returns the report as JSON shows it.
 func (r *Report) Result() Result {
 	s := r.design.Scenario
-	noted := r.notedMetrics()
 	result := Result{
 		Seed:        s.Seed.Value,
 		Runs:        r.design.Runs,
@@ -68,8 +68,6 @@ func (r *Report) Result() Result {
 		Interrupted: r.Interrupted,
 		FileIDs:     r.design.File.IDs,
 		TraceHash:   r.traceHash(),
-		Notes:       r.caveats(noted),
-		Warnings:    slices.Concat(r.design.ModelNotes, r.missedNodesNotes(noted...)),
 		Data:        s.Data,
 		Provenance:  r.design.Provenance(r.design.Runs),
 	}
@@ -83,7 +81,27 @@ func (r *Report) Result() Result {
 	for _, p := range r.Points {
 		result.Points = append(result.Points, r.pointResult(p, metrics))
 	}
+
+	r.addNotes(&result)
 	return result
+}
+
+// addNotes adds all notes to a result that has its points.
+func (r *Report) addNotes(result *Result) {
+	for _, n := range r.notesWithoutHead(r.notedMetrics()) {
+		isWarning := n.text == missedNodesText || slices.Contains(r.design.ModelNotes, n.text)
+		if isWarning {
+			result.Warnings = append(result.Warnings, r.unmarkedText(n))
+		} else {
+			result.Notes = append(result.Notes, r.unmarkedText(n))
+		}
+
+		if r.isAboutSomePoints(n) {
+			for _, i := range n.points() {
+				result.Points[i].Notes = append(result.Points[i].Notes, n.String())
+			}
+		}
+	}
 }
 
 func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {

@@ -85,7 +85,8 @@ func TestCoverageFollowsPercolation(t *testing.T) {
 
 func TestMetricsOfASweptCorruption(t *testing.T) {
 	report := reportOf(t, designOf(t, "", "corrupt 0,20%"))
-	assert.Subset(t, scenario.MetricNames(report.columns()), []string{"coverage", "changed_delivered", "changed_held"})
+	assert.Subset(t, scenario.MetricNames(report.columns()), []string{"coverage", "changed_delivered"})
+	assert.Contains(t, report.notedMetrics(), "changed_held")
 	assert.Equal(t, "changed_delivered", report.plottedMetric(figureOf(t, report.design)).Name)
 	require.NotNil(t, report.Points[0].Metrics["changed_held"], "the point without the fault has the metric")
 

@@ -17,6 +17,9 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	for _, sentence := range t.caption {
 		fmt.Fprintf(&b, "%% %s\n", latexCaption(sentence))
 	}
+	for i, sentence := range t.footnotes {
+		fmt.Fprintf(&b, "%% $^{%s}$%s\n", markOf(i), latexText(sentence))
+	}
 
 	// Define the rules of booktabs in case the document lacks them. The leading brace keeps the definitions local; it
 	// is closed after the table.
@@ -34,7 +37,7 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	const keyWidth, numberWidth = 9, 14 // the usual widths of the cells, in characters
 	writeRows(latexHeading("l", keyWidth), latexHeading("r", numberWidth), t.head)
 	b.WriteString("\\midrule\n")
-	writeRows(latexText, latexNumber, t.rows...)
+	writeRows(latexText, withMarks(latexNumber, `\rlap{$^{%s}$}`), t.rows...)
 	if t.differenceRows != nil {
 		fmt.Fprintf(&b, "\\midrule\n\\multicolumn{%d}{@{}l}{\\emph{%s}} \\\\\n", len(t.head),
 			latexText(t.differenceHeading))

@@ -8,12 +8,12 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// WriteMarkdown writes the tables in GitHub's Markdown, followed by the facts for a caption.
+// WriteMarkdown writes the tables in GitHub's Markdown, followed by the footnotes and the facts for a caption.
 func (r *Report) WriteMarkdown(out io.Writer) error {
 	t := r.paperTable()
 	var b strings.Builder
 	writeRow := func(cells []string) { fmt.Fprintf(&b, "| %s |\n", strings.Join(cells, " | ")) }
-	markdownNumber := strings.NewReplacer("±", " ± ").Replace
+	markdownNumber := withMarks(strings.NewReplacer("±", " ± ").Replace, "<sup>%s</sup>")
 	writeTable := func(rows [][]string) {
 		writeRow(t.formatRow(t.head, markdownText, markdownText))
 		numberColumns := len(t.head) - t.keyColumns
@@ -28,6 +28,10 @@ func (r *Report) WriteMarkdown(out io.Writer) error {
 		fmt.Fprintf(&b, "\n%s:\n\n", markdownText(t.differenceHeading))
 		writeTable(t.differenceRows)
 	}
+	for i, sentence := range t.footnotes {
+		fmt.Fprintf(&b, "\n<sup>%s</sup> %s\n", markOf(i), markdownText(sentence))
+	}
+
 	caption := strings.Join(t.caption, "\n")
 	fmt.Fprintf(&b, "\n%s\n", markdownText(caption))
 	_, err := io.WriteString(out, b.String())

@@ -1,10 +1,9 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
+	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
@@ -21,19 +20,29 @@ type paperTable struct {
 	differenceHeading string
 	differenceRows    [][]string
 
-	caption []string // the sentences of the caption
+	caption   []string // the sentences of the caption
+	footnotes []string // the sentence for each mark, in the order of markOf
 }
 
+// markSeparator stands between the number of a cell and its marks. No printable text contains it.
+const markSeparator = "\x00"
+
 func (r *Report) paperTable() (t paperTable) {
+	marked, notes := r.splitFootnotes(r.notesWithoutHead(r.shownMetrics()))
+	for _, n := range marked {
+		t.footnotes = append(t.footnotes, sentenceOf(n.text))
+	}
+
 	if len(r.design.Swept) == 0 {
 		t.keyColumns = 1
 		t.head = []string{"Metric", "Value"}
 		for _, m := range r.rows() {
-			c := r.paperColumn(m)
-			t.rows = append(t.rows, []string{c.title, c.meanText(r.Points[0])})
+			p := r.Points[0]
+			mean := r.scaleOf(m).meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			t.rows = append(t.rows, []string{r.paperTitle(m), mean})
 		}
 	} else {
-		r.fillWithPoints(&t)
+		r.fillWithPoints(&t, marked.marks())
 	}
 
 	values := "Values are means ± half the width of their 95% confidence intervals (Student's t)."
@@ -49,31 +58,43 @@ func (r *Report) paperTable() (t paperTable) {
 			t.caption = append(t.caption, explanation)
 		}
 	}
+
+	for _, n := range notes {
+		if n.importance != background {
+			t.caption = append(t.caption, "Note: "+n.text+".")
+		}
+	}
+	for _, line := range r.statusLines() {
+		t.caption = append(t.caption, sentenceOf(line))
+	}
 	return t
 }
 
+// sentenceOf makes a sentence of the text of a note.
+func sentenceOf(words string) string { return text.Capitalized(words) + "." }
+
 // fillWithPoints makes a row for each point of a sweep.
-func (r *Report) fillWithPoints(t *paperTable) {
+func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 	d := r.design
 	for _, axis := range d.Swept {
 		t.head = append(t.head, d.Scenario.Heading(axis.Name))
 	}
 	t.keyColumns = len(d.Swept)
 
-	var columns []paperColumn
-	for _, m := range r.columns() {
-		c := r.paperColumn(m)
-		columns = append(columns, c)
-		t.head = append(t.head, c.title)
+	columns := r.columns()
+	scales := r.scalesOfColumns(columns)
+	for _, m := range columns {
+		t.head = append(t.head, r.paperTitle(m))
 	}
 
-	for _, p := range r.Points {
+	for i, p := range r.Points {
 		keys := r.paperKeys(p)
 		means := slices.Clone(keys)
 		differences := slices.Clone(keys)
-		for _, c := range columns {
-			means = append(means, c.meanText(p))
-			differences = append(differences, c.differenceText(p))
+		for k, m := range columns {
+			mean := scales[k].meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			means = append(means, mean+markSeparator+marks[cell{point: i, metric: m.Name}])
+			differences = append(differences, scales[k].differenceText(p, m.Name))
 		}
 
 		t.rows = append(t.rows, means)
@@ -98,62 +119,25 @@ func (r *Report) paperKeys(p Summary) []string {
 	return cells
 }
 
-// A paperColumn formats the values of a metric.
-type paperColumn struct {
-	metric, title string
-	unit          float64 // the values are divided by this, such as 1000 for KB
+// paperTitle returns the heading of a metric, with its unit.
+func (r *Report) paperTitle(m sim.Metric) string {
+	name, unit := r.metricLabel(m)
+	if scaleName := r.scaleOf(m).name; scaleName != "" {
+		unit = " (" + scaleName + ")"
+	}
+	return text.Capitalized(text.Words(name)) + unit
 }
 
-// paperColumn returns the column of a metric. For bytes, it chooses the largest unit that some mean reaches.
-func (r *Report) paperColumn(m sim.Metric) paperColumn {
-	name, unitText := r.metricLabel(m)
-	c := paperColumn{metric: m.Name, unit: 1}
-	if m.Unit == "bytes" {
-		for _, largerText := range []string{" (KB)", " (MB)", " (GB)"} {
-			larger := 1000 * c.unit
-			if r.anyStat(m.Name, func(s *Stat) bool { return s.Mean >= larger }) {
-				c.unit = larger
-				unitText = largerText
-			}
+// withMarks returns a function that formats a cell. It applies formatNumber to the number, and puts the marks of the
+// cell into marksFormat, which has one verb.
+func withMarks(formatNumber func(string) string, marksFormat string) func(string) string {
+	return func(cell string) string {
+		number, marks, _ := strings.Cut(cell, markSeparator)
+		if marks == "" {
+			return formatNumber(number)
 		}
+		return formatNumber(number) + fmt.Sprintf(marksFormat, marks)
 	}
-	c.title = text.Capitalized(text.Words(name)) + unitText
-	return c
-}
-
-func (c paperColumn) meanText(p Summary) string {
-	if s := p.Metrics[c.metric]; s != nil {
-		converted := c.inUnit(*s)
-		return statText(&converted)
-	}
-	return statText(nil)
-}
-
-func (c paperColumn) differenceText(p Summary) string {
-	d := p.difference(c.metric)
-	if d != nil {
-		d.Stat = c.inUnit(d.Stat)
-	}
-	return differenceText(d)
-}
-
-// inUnit converts a mean and its interval to the column's unit. It omits an interval that is too small to affect the
-// four digits shown of the mean.
-func (c paperColumn) inUnit(s Stat) Stat {
-	const negligible = 1e-5 // as a fraction of the mean
-	if s.CI95 != nil && *s.CI95 < negligible*math.Abs(s.Mean) {
-		s.CI95 = nil
-	}
-
-	s.Mean /= c.unit
-	if s.CI95 != nil {
-		s.CI95 = new(*s.CI95 / c.unit)
-	}
-	if s.CI95 != nil && *s.CI95 >= 10 { // with such a wide interval, decimal places are meaningless
-		s.Mean = cmp.Or(math.Round(s.Mean), 0) // cmp.Or turns -0 into 0
-		s.CI95 = new(math.Round(*s.CI95))
-	}
-	return s
 }
 
 // formatRow formats the cells of a row. It applies formatKey to the key columns, and formatValue to the others.

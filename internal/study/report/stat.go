@@ -174,24 +174,16 @@ func (r *Report) endsText() string {
 	return strings.Join(parts, ", ")
 }
 
-// statText writes a mean with its interval: 16.79±0.12 (in 9 runs).
+// statText writes a mean with its interval: 16.79±0.12.
 func statText(s *Stat) string {
 	if s == nil {
 		return "-"
 	}
 	mean, ci := meanText(*s)
 	if s.CI95 == nil || *s.CI95 == 0 {
-		return mean + statRunsNote(s)
+		return mean
 	}
-	return mean + "±" + ci + statRunsNote(s)
-}
-
-// statRunsNote says how many runs have a value, if not all have one.
-func statRunsNote(s *Stat) string {
-	if s.Runs == 0 {
-		return ""
-	}
-	return fmt.Sprintf(" (in %s)", text.Amount(s.Runs, "run"))
+	return mean + "±" + ci
 }
 
 // meanText formats a mean, and half the width of its confidence interval. The interval gets two significant digits,

@@ -36,18 +36,13 @@ func hasFixedLength(p Summary) bool {
 
 // isFinalAtLimit reports whether a metric is a result, although the time limit has ended the run.
 func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
-	has := func(name string) bool {
-		_, hasValue := run.Value(name)
-		return hasValue
-	}
-
 	switch metric {
 	case "t_50", "t_90", "t_99", "t_100":
-		return has(metric)
+		return has(run, metric)
 	case "agreement", "t_agree":
-		return has("t_agree")
+		return has(run, "t_agree")
 	case "coverage", "residue", "t_avg", "t_urgent", "t_ordinary", "t_last", "ldh", "mean_hop":
-		return has("t_100")
+		return has(run, "t_100")
 	case "relative_error", "rank_error", "mass_error", "liar_pull":
 		// The errors are measured at a time that the user has chosen, or at a fixed time after the last lie.
 		return p.Setup.Until > 0 || slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)

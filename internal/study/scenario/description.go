@@ -24,6 +24,8 @@ type Description struct {
 	Data      DataInfo         `json:"data,omitzero"`
 	InputHash string           `json:"inputs"`          // a hash of the topology file, the matrix, --values and --data
 	Files     []Input          `json:"files,omitempty"` // the value of Sweep.Inputs
+
+	NetworkNotes []string `json:"network_notes,omitempty"` // the value of Sweep.NetworkNotes
 }
 
 // Describe returns what Restore needs.
@@ -36,6 +38,8 @@ func (w *Sweep) Describe() Description {
 		Data:       s.Data,
 		InputHash:  w.hashContents(),
 		Files:      w.Inputs,
+
+		NetworkNotes: w.NetworkNotes,
 	}
 }
 
@@ -63,10 +67,12 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 	}
 
 	w, err := s.Sweep()
-	if err == nil {
-		w.Inputs = stored.Files
+	if err != nil {
+		return nil, err
 	}
-	return w, err
+	w.Inputs = stored.Files
+	w.NetworkNotes = stored.NetworkNotes
+	return w, nil
 }
 
 // hashContents hashes the data that was read from the input files. It does not read the files again, because they

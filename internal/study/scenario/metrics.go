@@ -22,7 +22,7 @@ func (p Point) Expects(m sim.Metric) bool {
 	return p.CanHave(m) && settings.Unmet(m.Wants(), "", &p.Setup.Network) == nil
 }
 
-// CheckMetrics refuses a chosen metric that no run can have. It adds a note for a metric that some runs will lack.
+// CheckMetrics refuses a chosen metric that no run can have.
 func (w *Sweep) CheckMetrics() error {
 	for _, m := range w.Scenario.Metrics {
 		if err := w.checkMetric("--metrics", m); err != nil {
@@ -41,24 +41,12 @@ func (w *Sweep) CheckMetrics() error {
 	return w.checkMetric("--metric", m)
 }
 
-// checkMetric refuses a metric if no point meets its Needs. Otherwise it accepts the metric, but adds a note if any
-// point fails its Needs or its Wants (see Point.Expects). flag is the flag that has chosen the metric.
+// checkMetric refuses a metric if no point meets its Needs. flag is the flag that has chosen the metric.
 func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	points := w.networks()
 	unmet, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points)
 	if unmet == len(points) {
 		return err
-	}
-
-	needsAndWants := slices.Concat(m.Needs(), m.Wants())
-	lacking, reason := settings.CountUnmet(needsAndWants, "the metric "+m.Name, points)
-	switch {
-	case m.IsSimulatedOnly() && w.Scenario.Command == settings.Run:
-		w.addNote("only gossip simulate measures " + m.Name)
-	case lacking == len(points):
-		w.addNote(reason.Error())
-	case lacking > 0:
-		w.addNote(fmt.Sprintf("no value at %d of %d points: %v", lacking, len(points), reason))
 	}
 	return nil
 }

@@ -57,12 +57,6 @@ func (w *Sweep) noteWorkload(p Point) {
 			"--messages 20 --rate " + settings.Decimal.Format(p.lightRate()) + " --warmup 10")
 	}
 
-	reachable := s.Topology.Values["reachable"]
-	isPartlyReachable := reachable > 0 && reachable < 1
-	if isPartlyReachable && p.Publishes() && !w.Scenario.IsGiven("from") {
-		w.addNote("the origin, node 1, accepts links, and so has more peers than most nodes; " +
-			"--from random measures an average origin")
-	}
 	if s.Node.Signed && p.Writes() {
 		w.addNote("--signed covers only messages; writes to the shared state are not signed")
 	}

@@ -33,6 +33,9 @@ type Sweep struct {
 	PresetNotes  []string // see PresetUse.Notes
 	ParamNotes   []string // notes on the parameters that were adapted, or that the real system refuses
 	ModelNotes   []string // the entries of Notes that come from the protocol
+
+	// ParamWarnings has the entries of ParamNotes that are about the values themselves, and not about an adaptation.
+	ParamWarnings []string
 }
 
 // Parse makes the sweep of the arguments of gossip simulate.
@@ -137,14 +140,21 @@ func (w *Sweep) check() (err error) {
 
 	w.NetworkNotes = s.network.notes
 	w.PresetNotes = s.Preset.Notes
+	w.ParamWarnings = s.allAsTyped(w.ParamNotes)
+	w.ParamNotes = w.ParamWarnings
 	if s.Supports("protocol") {
-		w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
-	}
-	for i, note := range w.ParamNotes {
-		w.ParamNotes[i] = s.AsTyped(note) // name the parameters as the user did
+		w.ParamNotes = append(s.allAsTyped(w.adaptationNotes()), w.ParamWarnings...)
 	}
 	w.noteUnusedNumbers()
 	return err
+}
+
+// allAsTyped returns the notes with the names that the user has given to the parameters.
+func (s *Scenario) allAsTyped(notes []string) (typed []string) {
+	for _, note := range notes {
+		typed = append(typed, s.AsTyped(note))
+	}
+	return typed
 }
 
 func (w *Sweep) networks() (all []*settings.Network) {
@@ -179,6 +189,30 @@ func (w *Sweep) addPoint(p Point) error {
 
 	w.Points = append(w.Points, p)
 	return nil
+}
+
+// Readings says how names and input files were read, and what was left out.
+func (w *Sweep) Readings() []string {
+	readings := slices.Clone(w.Scenario.InputNotes)
+	if note := w.File.Note(); note != "" {
+		readings = append(readings, note)
+	}
+	return append(readings, w.NetworkNotes...)
+}
+
+// Adaptations says which defaults and which values of a preset were replaced, so that they fit the given settings.
+func (w *Sweep) Adaptations() (notes []string) {
+	if w.TopologyNote != "" {
+		notes = append(notes, w.TopologyNote)
+	}
+	notes = append(notes, w.PresetNotes...)
+
+	for _, note := range w.ParamNotes {
+		if !slices.Contains(w.ParamWarnings, note) {
+			notes = append(notes, note)
+		}
+	}
+	return notes
 }
 
 // AnyPoint reports whether a condition holds for some point.

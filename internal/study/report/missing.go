@@ -1,0 +1,179 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+// This file says why runs have no value of a metric.
+
+const (
+	notSpreadReason = "the messages reached no other node"
+
+	// unknownReason is for the metrics that protocols and memberships define, whose conditions only they know.
+	unknownReason = "the runs did not meet the conditions in gossip help simulate-metrics"
+)
+
+// A gap is a reason why cells lack a value in all their runs, or in some of them.
+type gap struct {
+	reason    string
+	isPartial bool // the cells have a value in some runs
+}
+
+// missingValueNotes returns a note for each reason why runs lack a value of a shown metric.
+func (r *Report) missingValueNotes(shown []string) (notes []note) {
+	var gaps []gap
+	cells := make(map[gap][]cell)
+	for i, p := range r.Points {
+		for _, metric := range shown {
+			g, hasGap := r.gapOf(p, metric)
+			if !hasGap {
+				continue
+			}
+			if cells[g] == nil {
+				gaps = append(gaps, g)
+			}
+			cells[g] = append(cells[g], cell{point: i, metric: metric})
+		}
+	}
+
+	for _, g := range gaps {
+		subject := metricsText(cells[g])
+		if g.isPartial {
+			subject += " in some runs"
+		}
+		sentence := "no value for " + subject + ": " + g.reason
+		notes = append(notes, note{text: sentence, importance: explainsEmpty, cells: cells[g]})
+	}
+	return notes
+}
+
+// gapOf returns why runs of a point lack a metric. hasGap is false if none does, or if a caveat says so already.
+func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
+	if p.RunsWith(metric) == len(p.Runs) {
+		return g, false
+	}
+
+	lacking := slices.IndexFunc(p.Runs, func(run experiment.Run) bool { return !has(run, metric) })
+	g.reason = r.whyMissing(p, p.Runs[lacking], scenario.MetricNamed(metric))
+	g.isPartial = p.Metrics[metric] != nil
+
+	isAboutMissedNodes := g.reason == notSpreadReason && slices.Contains(reachedOnlyMetrics(), metric)
+	hasCaveat := g.isPartial && isAboutMissedNodes && p.missesNodes()
+	return g, !hasCaveat
+}
+
+// runsSuffix says how many runs of a point have a metric, if a note is about the other runs. Otherwise it returns "".
+func (r *Report) runsSuffix(p Summary, metric string) string {
+	if g, hasGap := r.gapOf(p, metric); !hasGap || !g.isPartial {
+		return ""
+	}
+	return " (in " + text.Amount(p.RunsWith(metric), "run") + ")"
+}
+
+// whyMissing returns the reason why a run of a point has no value of a metric.
+func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string {
+	isReal := r.design.Scenario.Command == settings.Run
+	switch {
+	case m.HasNeed(settings.Spreading) && (p.Aggregates() || p.Learns()):
+		return "the protocol spreads no messages"
+	case m.HasNeed(settings.Aggregation) && !p.Aggregates():
+		return "the protocol does not aggregate"
+	case m.HasNeed(settings.Learning) && !p.Learns():
+		return "the protocol trains no model"
+	case !p.Expects(m):
+		return settings.Unmet(slices.Concat(m.Needs(), m.Wants()), "this", &p.Setup.Network).Error()
+	case isReal && m.IsSimulatedOnly():
+		return "real processes do not measure this; try gossip simulate"
+	case isReal && isCountOfPackets(m) && hasOutages(p):
+		return "a real node that is down or paused cannot report its packets"
+	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
+		return r.whyNoCoverage(p, run)
+	}
+
+	if reason := ownReason(m.Name); reason != "" {
+		return reason
+	}
+	if isReal {
+		return "real processes did not measure this with these settings; try gossip simulate"
+	}
+	return unknownReason
+}
+
+// ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
+func ownReason(metric string) string {
+	switch metric {
+	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
+		return notSpreadReason
+	case "t_urgent", "t_ordinary":
+		return "no " + strings.TrimPrefix(metric, "t_") + " message reached another node"
+	case "t_50", "t_90", "t_99", "t_100":
+		return "the coverage stayed too low"
+	case "changed_delivered", "changed_held":
+		return "no live honest node has a message"
+	case "t_agree":
+		return "the nodes never reached the same state"
+	case "detect_first", "detect_dead", "detect_mean", "detect_last":
+		return "no crashed node was declared dead before its restart or the end of the run"
+	case "false_alarms", "false_alarm_rate":
+		return "the nodes know only some of the members"
+	case "in_degree", "in_degree_sd", "clustering", "components", "dead_links", "one_sided", "passive_view":
+		return "the membership builds no such overlay"
+	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
+		return "the warm-up (--settle) was too short"
+	case "test_error_10":
+		return "the run had fewer than 10 cycles"
+	case "variance_factor":
+		return "the estimates did not differ for a whole round"
+	}
+	return ""
+}
+
+// whyNoCoverage returns the reason why a run that has messages has none of their metrics.
+func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
+	if accepted, _ := run.Value("accepted"); accepted > 0 {
+		if r.design.Scenario.Text("among") != "" {
+			return "--among selects only nodes that are down, Byzantine or not subscribed"
+		}
+		return "all nodes are down, Byzantine or not subscribed"
+	}
+
+	if !hasOutages(p) {
+		return "the run ended before the first message after the warm-up"
+	}
+
+	var states []string
+	if p.Setup.Faults.Has(fault.Down) {
+		states = append(states, "down")
+	}
+	if p.Setup.Faults.Has(fault.Pause) {
+		states = append(states, "paused")
+	}
+	if p.Setup.Load.DrawsOrigins() {
+		return "the origin of each message was " + text.Or(states)
+	}
+	return "the origin, " + r.originName(p) + ", was " + text.Or(states)
+}
+
+// hasOutages reports whether the faults of a point crash or pause nodes.
+func hasOutages(p Summary) bool {
+	return p.Setup.Faults.Has(fault.Down) || p.Setup.Faults.Has(fault.Pause)
+}
+
+// isCountOfPackets reports whether real nodes compute a metric from their counters of sent packets.
+func isCountOfPackets(m sim.Metric) bool {
+	return m.Name == "traffic" || m.Unit == "packets" || m.Unit == "bytes"
+}
+
+// has reports whether a run has a value of a metric.
+func has(run experiment.Run, metric string) bool {
+	_, hasValue := run.Value(metric)
+	return hasValue
+}

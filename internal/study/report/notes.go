@@ -1,0 +1,199 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/text"
+)
+
+// This file collects the notes of a report, and chooses those that each format shows.
+
+// importance orders the notes. The most important kind comes first.
+type importance int
+
+const (
+	explainsEmpty  importance = iota // the note says why a value is missing, or why a fault did nothing
+	changesReading                   // without the note, a reader could draw a wrong conclusion
+	background                       // the note adds a fact that few readers need
+)
+
+// maxNotes is the number of notes that a reader is shown. Notes that explain empty results may exceed it.
+const maxNotes = 2
+
+// A note is a sentence about the results. A note with cells is a caveat about these cells alone.
+type note struct {
+	text       string
+	hint       string // what to do next; "" if there is nothing to add to the text
+	importance importance
+	cells      []cell
+}
+
+// A cell is one metric at one point.
+type cell struct {
+	point  int // the index in Report.Points
+	metric string
+}
+
+// String returns the text of the note with its hint.
+func (n note) String() string {
+	if n.hint == "" {
+		return n.text
+	}
+	return n.text + "; " + n.hint
+}
+
+// points returns the indexes of the points that the note has cells of, ascending.
+func (n note) points() (indexes []int) {
+	for _, c := range n.cells {
+		indexes = append(indexes, c.point)
+	}
+	return slices.Compact(indexes)
+}
+
+// metricsText names the metrics of some cells, as in "t_avg and t_last". It shortens a long list.
+func metricsText(cells []cell) string {
+	var metrics []string
+	for _, c := range cells {
+		if !slices.Contains(metrics, c.metric) {
+			metrics = append(metrics, c.metric)
+		}
+	}
+
+	const maxNamed = 3
+	if len(metrics) > maxNamed {
+		return fmt.Sprintf("%s and %d other metrics", metrics[0], len(metrics)-1)
+	}
+	return text.And(metrics)
+}
+
+// newNotes makes a note of each text.
+func newNotes(level importance, texts ...string) (notes []note) {
+	for _, each := range texts {
+		notes = append(notes, note{text: text.Printable(each), importance: level})
+	}
+	return notes
+}
+
+// notes returns all notes for a reader of the shown metrics, the most important first.
+func (r *Report) notes(shown []string) []note {
+	d := r.design
+	notes := slices.Concat(
+		r.missingValueNotes(shown),
+		r.caveats(shown),
+		newNotes(changesReading, r.noEffectNotes()...),
+		newNotes(changesReading, slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)...),
+		newNotes(changesReading, d.CompressionNotes()...),
+		newNotes(background, r.backgroundNotes(shown)...),
+	)
+	slices.SortStableFunc(notes, func(a, b note) int { return int(a.importance - b.importance) })
+	return notes
+}
+
+// notesWithoutHead is like notes, for the formats that lack the head of the text. It adds what the head says about the
+// origin.
+func (r *Report) notesWithoutHead(shown []string) []note {
+	notes := r.notes(shown)
+	firstOther := 0
+	for firstOther < len(notes) && notes[firstOther].importance == explainsEmpty {
+		firstOther++
+	}
+	return slices.Insert(notes, firstOther, r.unusualOriginNotes(shown)...)
+}
+
+// isAboutSomePoints reports whether a note is a caveat about some points with runs, but not about all of them.
+func (r *Report) isAboutSomePoints(n note) bool {
+	withRuns := 0
+	for _, p := range r.Points {
+		if len(p.Runs) > 0 {
+			withRuns++
+		}
+	}
+	return len(n.cells) > 0 && len(n.points()) < withRuns
+}
+
+// unmarkedText returns a note for a format without marks. It says how many points a caveat concerns.
+func (r *Report) unmarkedText(n note) string {
+	if !r.isAboutSomePoints(n) {
+		return n.String()
+	}
+	return fmt.Sprintf("at %d of %d points, %v", len(n.points()), len(r.Points), n)
+}
+
+// footnotes are the caveats about some rows of a table. The mark of each is a letter: a, b and so on.
+type footnotes []note
+
+// splitFootnotes separates the notes that become footnotes from the others.
+func (r *Report) splitFootnotes(notes []note) (marked footnotes, others []note) {
+	const letters = 26
+	for _, n := range notes {
+		if r.isAboutSomePoints(n) && len(marked) < letters {
+			marked = append(marked, n)
+		} else {
+			others = append(others, n)
+		}
+	}
+	return marked, others
+}
+
+// markOf returns the mark of the footnote with an index.
+func markOf(index int) string { return string(rune('a' + index)) }
+
+// marks returns the marks of each cell that has any, such as "ac".
+func (f footnotes) marks() map[cell]string {
+	marks := make(map[cell]string)
+	for i, n := range f {
+		for _, c := range n.cells {
+			marks[c] += markOf(i)
+		}
+	}
+	return marks
+}
+
+// write prints a line for each footnote.
+func (f footnotes) write(page text.Page) {
+	if len(f) == 0 {
+		return
+	}
+
+	var t text.Table
+	for i, n := range f {
+		t.Row(markOf(i), n.String())
+	}
+	page.Printf("\n")
+	t.Write(page)
+}
+
+// noteLines returns the most important notes, wrapped for a terminal, and then a line that counts the others.
+func (r *Report) noteLines(notes []note) (lines []string) {
+	for i, n := range notes {
+		if i >= maxNotes && n.importance != explainsEmpty {
+			return append(lines, "-o json has "+text.Count(len(notes)-i, "more note")+".")
+		}
+		wrapped := text.Wrap("note: "+r.unmarkedText(n), text.Width)
+		lines = append(lines, strings.Join(wrapped, "\n"))
+	}
+	return lines
+}
+
+// Notes returns the lines that accompany CSV output, which has no place for notes.
+func (r *Report) Notes() []string {
+	return append(r.noteLines(r.notesWithoutHead(r.notedMetrics())), r.statusLines()...)
+}
+
+// TableNotes returns the lines that accompany a LaTeX table, whose own notes are only comments.
+func (r *Report) TableNotes() []string {
+	return append(r.noteLines(r.notesWithoutHead(r.shownMetrics())), r.statusLines()...)
+}
+
+// statusLines returns the hash of the traces if it was asked for, and says if some runs were not finished.
+func (r *Report) statusLines() (lines []string) {
+	if hash := r.traceHash(); hash != "" {
+		lines = append(lines, "trace hash "+hash)
+	}
+	if r.Interrupted {
+		lines = append(lines, r.interruptedText()+" finished")
+	}
+	return lines
+}

@@ -1,0 +1,145 @@
+package report
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/text"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+func printed(t *testing.T, r *Report) string {
+	var b strings.Builder
+	require.NoError(t, r.WriteText(text.Page{Writer: &b}))
+	return b.String()
+}
+
+// unwrapped joins the lines of a text, and the columns of its tables, with single spaces.
+func unwrapped(lines string) string { return strings.Join(strings.Fields(lines), " ") }
+
+func TestASweepIsOneTableThatFits(t *testing.T) {
+	for _, c := range []struct{ flags, fault, heading string }{
+		{"circular,random-regular,power-law -n 500 --runs 5", "crash 0..90%:30%",
+			"TOPOLOGY CRASH_FRACTION COVERAGE TRAFFIC T_LAST [s]"},
+		{"-n 20,30", "", "NUM_NODES COVERAGE TRAFFIC T_AVG [s] T_LAST [s]"},
+		{"full --loss 3%,30% -n 2,6 --membership swim --messages 0 --until 10s", "",
+			"LOSS NUM_NODES FALSE_ALARM_RATE FALSE_SUSPICIONS MEMBER_BANDWIDTH [1/node/h] [B/node/s]"},
+	} {
+		out := printed(t, reportOf(t, designOf(t, c.flags, c.fault)))
+		assert.Contains(t, unwrapped(out), c.heading)
+		firstKey, _, _ := strings.Cut(c.heading, " ")
+		assert.Equal(t, 1, strings.Count(out, "\n"+firstKey), out)
+		for line := range strings.SplitSeq(out, "\n") {
+			assert.LessOrEqual(t, utf8.RuneCountInString(line), text.Width, line)
+		}
+	}
+}
+
+func TestACaveatAboutSomeRowsIsAMark(t *testing.T) {
+	const sentence = "he times count only the nodes that were reached, and runs missed over 5%"
+	r := reportOf(t, designOf(t, "line -n 11,21 --latency 10ms --metrics coverage,t_last", "crash 11"))
+
+	out := printed(t, r)
+	assert.Contains(t, unwrapped(out), "11 1 0.09 21 0.5 0.09 a a t"+sentence)
+	assert.NotContains(t, out, "note:")
+
+	var markdown, latex strings.Builder
+	require.NoError(t, r.WriteMarkdown(&markdown))
+	assert.Contains(t, markdown.String(), "| 21 | 0.5 | 0.09<sup>a</sup> |\n\n<sup>a</sup> T"+sentence+".\n")
+	require.NoError(t, r.WriteLaTeX(&latex))
+	assert.Contains(t, latex.String(), `21 & $0.5$ & $0.09$\rlap{$^{a}$} \\`)
+	assert.Contains(t, latex.String(), "% $^{a}$The times count only")
+
+	points := r.Result().Points
+	assert.Empty(t, points[0].Notes)
+	assert.Equal(t, []string{"t" + sentence}, points[1].Notes)
+}
+
+func TestTheTextShowsTheTwoMostImportantNotes(t *testing.T) {
+	const flags = "line --protocol plumtree --compress --rate 5 --metrics t_last,t_100"
+	r := reportOf(t, designOf(t, flags, "crash 11"))
+
+	out := printed(t, r)
+	assert.Equal(t, 2, strings.Count(out, "note: "), out)
+	assert.Contains(t, unwrapped(out), "note: no value for t_100: the coverage stayed too low "+
+		"note: the times count only the nodes that were reached, and runs missed over 5% -o json has 3 more notes.")
+
+	result := r.Result()
+	assert.Len(t, append(result.Notes, result.Warnings...), 5)
+
+	var markdown strings.Builder
+	require.NoError(t, r.WriteMarkdown(&markdown))
+	assert.Equal(t, 5, strings.Count(markdown.String(), "Note: "))
+}
+
+func TestAMissingValueHasItsReason(t *testing.T) {
+	for _, c := range []struct{ flags, fault, want string }{
+		{"power-law", "crash 1..5", "no value for coverage and 4 other metrics: the origin, node 1, was down"},
+		{"--from 3", "pause 3", "the origin, node 3, was paused"},
+		{"--from all --messages 2", "crash 1,2", "the origin of each message was down"},
+		{"--among affected", "drop 3", "--among selects only nodes that are down, Byzantine or not subscribed"},
+		{"line", "crash 2", "no value for t_avg, t_last and mean_hop: the messages reached no other node"},
+		{"--membership swim --until 100ms", "crash 7", "no crashed node was declared dead"},
+		{"--protocol flood,pushsum", "", "no value for coverage, traffic and t_last: the protocol spreads no messages"},
+		{"--membership swim --metrics detect_last", "", "this needs a node that crashes"},
+	} {
+		assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, c.flags, c.fault)))), c.want)
+	}
+
+	d, err := experiment.ParseDesign("-n", "10", "--runs", "2", "--write", "set a b", "--fault", "partition 1..5")
+	require.NoError(t, err)
+	assert.Contains(t, printed(t, reportOf(t, d)), "note: no value for t_agree: the nodes never reached the same state")
+}
+
+func TestTheOriginIsNamed(t *testing.T) {
+	for flags, want := range map[string]string{
+		"circular":           "origin node 1 runs",
+		"grid -n 16":         "origin node 1, with 2 peers (mean 3) runs",
+		"star":               "origin node 1, which is not typical: it has 19 peers (mean 1.9); --from random",
+		"circular,star":      "origin node 1, which is not typical: it has 19 peers in star (mean 1.9); --from random",
+		"star -n 11,21":      "it has 10 to 20 peers (mean 1.8 to 1.9)",
+		"star --from 2":      "origin node 2, with 1 peer (mean 1.9) runs",
+		"star --from random": "",
+		"circular --from 2":  "",
+		"star --messages 0":  "",
+
+		"star --membership hyparview": "origin node 1 runs", // the graph has only the first contacts
+		"--preset bitcoin -n 200":     "origin node 1, which is not typical",
+	} {
+		r := reportOf(t, designOf(t, flags))
+		out := unwrapped(printed(t, r))
+		if want == "" {
+			assert.NotContains(t, out, "origin node", flags)
+			continue
+		}
+		assert.Contains(t, out, want, flags)
+
+		notes := strings.Join(r.Result().Notes, "\n")
+		assert.Equal(t, strings.Contains(out, "not typical"), strings.Contains(notes, "not typical"), flags)
+	}
+}
+
+func TestRandomOriginsAreLive(t *testing.T) {
+	for _, fault := range []string{"crash 1..15", "pause 1..15", "crash 80%", "churn 50% every 100ms for 2s"} {
+		r := reportOf(t, designOf(t, "full --from random --messages 40 --rate 20 --runs 5", fault))
+		assert.Equal(t, 40.0, r.Points[0].Metrics["accepted"].Min, fault)
+	}
+}
+
+func TestLargeValuesAreScaled(t *testing.T) {
+	const flags = "full --size 1MB --protocol dedup --runs 2 --metrics payload_bytes,traffic -n "
+	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11")))), "100 100 MB")
+	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11,41")))),
+		"NUM_NODES PAYLOAD_BYTES [GB] TRAFFIC 11 0.1 9.091 41 1.6 39.02")
+
+	r := Report{Points: []Summary{{Metrics: map[string]*Stat{"messages": {Mean: 5.8e6}}}}}
+	messages := scenario.MetricNamed("messages")
+	assert.Equal(t, "million packets", r.scaledUnit(messages))
+	r.Points = append(r.Points, Summary{Metrics: map[string]*Stat{"messages": {Mean: 300}}})
+	assert.Equal(t, "packets", r.scaledUnit(messages), "300 would be 0.0003 million")
+}

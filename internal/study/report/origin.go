@@ -1,0 +1,175 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/settings"
+	"gossip/internal/study/scenario"
+)
+
+// This file says which node publishes the messages, and how that choice affects the results.
+
+const randomOriginHint = "--from random draws an average node"
+
+// originName returns the name of the node that publishes all messages of a point, as in "node 1".
+func (r *Report) originName(p Summary) string {
+	return "node " + text.Printable(nodename.FromFile(r.design.File).Spell(p.Setup.Load.Node))
+}
+
+// originRow returns what the head says about the origin. It returns "" if the shown metrics are not about the messages
+// of one node, or if the head has nothing to add to the value of --from.
+func (r *Report) originRow(shown []string) string {
+	origin, isFixed := r.fixedOrigin(shown)
+	if !isFixed {
+		return ""
+	}
+
+	isGiven := r.design.Scenario.IsGiven("from")
+	degrees := r.originDegreesText(func(d originDegree) bool { return d.differs() })
+	switch {
+	case degrees == "" && isGiven:
+		return ""
+	case degrees == "":
+		return origin
+	case !slices.ContainsFunc(r.Points, func(p Summary) bool { return p.originDegree().isUnusual() }):
+		return origin + ", with " + degrees
+	}
+	return origin + ", which is not typical: it has " + degrees + "; " + randomOriginHint
+}
+
+// unusualOriginNotes returns a note if the origin has far more or far fewer peers than the average node.
+func (r *Report) unusualOriginNotes(shown []string) []note {
+	origin, isFixed := r.fixedOrigin(shown)
+	degrees := r.originDegreesText(originDegree.isUnusual)
+	if !isFixed || degrees == "" {
+		return nil
+	}
+	return []note{{
+		text:       "the origin, " + origin + ", is not typical: it has " + degrees,
+		hint:       randomOriginHint,
+		importance: changesReading,
+	}}
+}
+
+// fixedOrigin returns the name of the origin. isFixed is true if all points that have messages publish them at that
+// node, and if some of the shown metrics are about these messages.
+func (r *Report) fixedOrigin(shown []string) (name string, isFixed bool) {
+	isAboutMessages := func(metric string) bool { return scenario.MetricNamed(metric).HasNeed(settings.Spreading) }
+	first := slices.IndexFunc(r.Points, func(p Summary) bool { return p.Publishes() })
+	if first < 0 || r.design.Sweeps("from") || !slices.ContainsFunc(shown, isAboutMessages) {
+		return "", false
+	}
+
+	p := r.Points[first]
+	return r.originName(p), !p.Setup.Load.DrawsOrigins()
+}
+
+// originDegree compares the origin with the average node. Both numbers are means over runs, and 0 if they are unknown.
+type originDegree struct{ origin, mean float64 }
+
+func (s *Summary) originDegree() (d originDegree) {
+	for _, run := range s.Runs {
+		d.origin += float64(run.Origin.Degree) / float64(len(s.Runs))
+		d.mean += run.Origin.MeanDegree / float64(len(s.Runs))
+	}
+	return d
+}
+
+// differs reports whether the origin's degree is more than 10 % away from the mean.
+func (d originDegree) differs() bool { return math.Abs(d.origin-d.mean) > 0.1*d.mean }
+
+// isUnusual reports whether the origin has over twice or under half as many peers as the average node.
+func (d originDegree) isUnusual() bool { return d.origin > 2*d.mean || d.origin < d.mean/2 }
+
+// originDegreesText describes the degrees that isWanted accepts, as in "61 peers (mean 6)". If the topology is swept,
+// it describes each topology separately.
+func (r *Report) originDegreesText(isWanted func(originDegree) bool) string {
+	var topologies []string
+	origins, means := make(map[string][]float64), make(map[string][]float64)
+	for _, p := range r.Points {
+		d := p.originDegree()
+		if !isWanted(d) {
+			continue
+		}
+
+		name := p.Values["topology"].Shown()
+		if !slices.Contains(topologies, name) {
+			topologies = append(topologies, name)
+		}
+		origins[name] = append(origins[name], d.origin)
+		means[name] = append(means[name], d.mean)
+	}
+
+	var parts []string
+	for _, name := range topologies {
+		peers := degreeRange(origins[name]) + " peers"
+		if peers == "1 peers" {
+			peers = "1 peer"
+		}
+		if r.design.Sweeps("topology") {
+			peers += " in " + text.Printable(name)
+		}
+		parts = append(parts, fmt.Sprintf("%s (mean%s%s)", peers, text.NoBreak, degreeRange(means[name])))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// degreeRange writes the least and the largest of some degrees, as in "5.8 to 61", or one number if they are alike.
+func degreeRange(degrees []float64) string {
+	rounded := func(degree float64) string {
+		if degree >= 10 {
+			return text.Rounded(math.Round(degree))
+		}
+		return text.Rounded(math.Round(10*degree) / 10)
+	}
+
+	least, largest := rounded(slices.Min(degrees)), rounded(slices.Max(degrees))
+	if least == largest {
+		return least
+	}
+	return least + " to " + largest
+}
+
+// mixesOriginUploads reports whether the delivery times of the runs fall into groups. That can happen if each run has a
+// single origin, and draws the upload class of that origin at random.
+func (s *Summary) mixesOriginUploads() bool {
+	const minRatio = 1.2 // the least ratio between the times of the slowest and the fastest group
+	var means []float64
+	for _, times := range s.timesByOriginUpload() {
+		means = append(means, StatOf(times).Mean)
+	}
+	return len(means) > 1 && slices.Max(means) >= minRatio*slices.Min(means)
+}
+
+// timesByOriginUpload groups the t_avg of the runs by the upload rate of their origin. It returns nil if there are no
+// upload classes, or if a run can have several origins.
+func (s *Summary) timesByOriginUpload() map[int64][]float64 {
+	setup := *s.Setup // a copy, because its load is changed below
+	hasSeveralOrigins := setup.Load.DrawsOrigins() && setup.Load.Count > 1
+	if !settings.HasClasses(setup.Upload.String()) || hasSeveralOrigins {
+		return nil
+	}
+
+	// To find the origin, it suffices to draw one message without a text.
+	setup.Load.Count = 1
+	setup.Load.Size = 0
+
+	times := make(map[int64][]float64)
+	for _, run := range s.Runs {
+		seconds, ok := run.Value("t_avg")
+		if !ok {
+			continue
+		}
+		// These calls cannot fail, because the run was made with the same settings.
+		messages, _, _ := setup.Workload(setup.Topology.N, run.Seed)
+		uploads, _ := setup.Upload.Assign(setup.Topology.N, run.Seed)
+		rate := uploads.Of(messages[0].Origin - 1) // Of takes an index, and IDs begin at 1
+		times[rate] = append(times[rate], seconds)
+	}
+	return times
+}

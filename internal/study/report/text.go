@@ -1,0 +1,232 @@
+package report
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+)
+
+// This file writes a report as text.
+
+// WriteText writes what all points have in common, and then a table with its notes.
+func (r *Report) WriteText(page text.Page) error {
+	shown := r.shownMetrics()
+	marked, notes := r.splitFootnotes(r.notes(shown))
+
+	r.head(shown).Write(page)
+	page.Printf("\n")
+	if len(r.design.Swept) > 0 {
+		r.meanTable(r.columns(), marked).Write(page)
+		marked.write(page)
+	} else {
+		r.metricTable().Write(page)
+		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
+			page.Printf("\n")
+			page.Paragraph("mean deliveries: " + hopsText(hops))
+		}
+	}
+
+	if r.design.Baseline != nil {
+		r.writeDifferences(page)
+	}
+	if r.design.Scenario.IsOn("every-run") {
+		page.Printf("\n")
+		r.runTable().Write(page)
+	}
+	r.writeFlaps(page)
+
+	lines := append(r.noteLines(notes), r.statusLines()...)
+	if all := r.metrics(); !isSubset(scenario.MetricNames(all), shown) {
+		lines = append(lines, "--metrics all shows all "+strconv.Itoa(len(all))+
+			" metrics; gossip help simulate-metrics defines them.")
+	}
+	for _, line := range lines {
+		page.Printf("\n%s\n", line)
+	}
+	return nil
+}
+
+func isSubset(names, of []string) bool {
+	return !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(of, name) })
+}
+
+// metricTable returns the table for a report with a single point. It has a row for each metric. A single run has no
+// statistics, and a table that is too wide omits the standard deviation.
+func (r *Report) metricTable() *text.Table {
+	rows := [][]string{{"METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT"}}
+	for _, m := range r.rows() {
+		rows = append(rows, r.metricRow(m))
+	}
+
+	// withColumns returns a table that has only the columns with these indexes.
+	withColumns := func(indexes ...int) *text.Table {
+		var t text.Table
+		for _, row := range rows {
+			var cells []string
+			for _, i := range indexes {
+				cells = append(cells, row[i])
+			}
+			t.Row(cells...)
+		}
+		return &t
+	}
+
+	const name, mean, ci, sd, least, most, unit = 0, 1, 2, 3, 4, 5, 6
+	if len(r.Points[0].Runs) == 1 {
+		rows[0][mean] = "VALUE"
+		return withColumns(name, mean, unit)
+	}
+	if whole := withColumns(name, mean, ci, sd, least, most, unit); whole.Fits() {
+		return whole
+	}
+	return withColumns(name, mean, ci, least, most, unit)
+}
+
+// metricRow returns the row of a metric in metricTable.
+func (r *Report) metricRow(m sim.Metric) []string {
+	p := r.Points[0]
+	if p.Metrics[m.Name] == nil {
+		return []string{m.Name, "-", "-", "-", "-", "-", r.scaledUnit(m)}
+	}
+
+	st := r.scaleOf(m).convert(*p.Metrics[m.Name])
+	if st.hasTooFewEqualRuns(p.RunsWith(m.Name)) {
+		st.CI95 = nil // an interval of 0 would claim too much
+	}
+	mean, ci := meanText(st)
+	sd := "-"
+	if st.SD != nil {
+		sd = text.FourDigits(*st.SD)
+	}
+	unit := r.scaledUnit(m) + r.runsSuffix(p, m.Name)
+	return []string{m.Name, mean, ci, sd, text.FourDigits(st.Min), text.FourDigits(st.Max), unit}
+}
+
+// meanTable returns the table of a sweep. It has a row for each point, and the means of the metrics with their marks.
+func (r *Report) meanTable(columns []sim.Metric, marked footnotes) *text.Table {
+	marks := marked.marks()
+	scales := r.scalesOfColumns(columns)
+
+	var rows [][]string
+	for i, p := range r.Points {
+		if len(p.Runs) == 0 {
+			continue // the experiment was interrupted before this point
+		}
+
+		row := r.keyCells(p)
+		for k, m := range columns {
+			mean := scales[k].meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			mark := marks[cell{point: i, metric: m.Name}]
+			row = append(row, strings.TrimSpace(mean+" "+mark))
+		}
+		rows = append(rows, row)
+	}
+	return r.pointTable(columns, rows)
+}
+
+func (r *Report) scalesOfColumns(columns []sim.Metric) (scales []scale) {
+	for _, m := range columns {
+		scales = append(scales, r.scaleOf(m))
+	}
+	return scales
+}
+
+// keyCells returns the cells of a point's row that come before the metrics.
+func (r *Report) keyCells(p Summary) []string {
+	cells := r.sweptTexts(p)
+	if r.Interrupted {
+		cells = append(cells, text.Thousands(len(p.Runs)))
+	}
+	return cells
+}
+
+// pointTable adds the headings to the rows of some points. Each row has the keyCells, and then a cell for each metric.
+// The units are beside the names of the metrics, or below them if the table fits only in that way.
+func (r *Report) pointTable(columns []sim.Metric, rows [][]string) *text.Table {
+	names := r.sweptHeads()
+	if r.Interrupted {
+		names = append(names, "RUNS")
+	}
+	namesWithUnits := slices.Clone(names)
+	units := make([]string, len(names))
+	for _, m := range columns {
+		name, unit := strings.ToUpper(m.Name), r.headingUnit(m)
+		names = append(names, name)
+		units = append(units, unit)
+		namesWithUnits = append(namesWithUnits, strings.TrimSpace(name+" "+unit))
+	}
+
+	withHeadings := func(headings ...[]string) *text.Table {
+		t := &text.Table{Keys: len(r.design.Swept)}
+		for _, row := range slices.Concat(headings, rows) {
+			t.Row(row...)
+		}
+		return t
+	}
+	unitsBeside, unitsBelow := withHeadings(namesWithUnits), withHeadings(names, units)
+	if !unitsBeside.Fits() && unitsBelow.Fits() {
+		return unitsBelow
+	}
+	return unitsBeside
+}
+
+// headingUnit returns the unit in the heading of a column, such as "[s]". It returns "" if the name of the metric
+// implies the unit.
+func (r *Report) headingUnit(m sim.Metric) string {
+	if name := r.scaleOf(m).name; name != "" {
+		return "[" + name + "]"
+	}
+
+	isRate := strings.HasSuffix(m.Unit, "/s") || strings.HasSuffix(m.Unit, "/h")
+	if m.Unit == "time" || isRate {
+		return "[" + r.unitOf(m.Unit) + "]"
+	}
+	return ""
+}
+
+// fits reports whether the tables of a sweep fit a terminal with these columns.
+func (r *Report) fits(columns []sim.Metric) bool {
+	marked, _ := r.splitFootnotes(r.notes(scenario.MetricNames(columns)))
+	if r.design.Baseline != nil && !r.differenceTable(columns).Fits() {
+		return false
+	}
+	return r.meanTable(columns, marked).Fits()
+}
+
+// runTable returns a table with a row for each run.
+func (r *Report) runTable() *text.Table {
+	heads := append(r.sweptHeads(), "RUN")
+	t := text.Table{Keys: len(heads)}
+	columns := r.columns()
+	for _, m := range columns {
+		heads = append(heads, strings.ToUpper(m.Name))
+	}
+	t.Row(append(heads, "ENDED", "SEED")...)
+
+	for _, p := range r.Points {
+		for _, run := range p.Runs {
+			row := append(r.sweptTexts(p), strconv.Itoa(run.Number+1))
+			for _, m := range columns {
+				cell := "-"
+				if value, ok := run.Value(m.Name); ok {
+					cell = text.FourDigits(value)
+				}
+				row = append(row, cell)
+			}
+			t.Row(append(row, string(run.End), strconv.FormatUint(run.Seed, 10))...)
+		}
+	}
+	return &t
+}
+
+// sweptHeads returns the headings of the columns for the swept settings.
+func (r *Report) sweptHeads() (heads []string) {
+	for _, axis := range r.design.Swept {
+		heads = append(heads, strings.ToUpper(r.nameOf(axis.Name)))
+	}
+	return heads
+}
