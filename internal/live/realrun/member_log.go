@@ -157,25 +157,7 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 		return err
 	}
 
-	// Replay the outages and the opinions in the order of time.
-	slices.SortStableFunc(l.opinions, func(a, b sim.Opinion) int { return cmp.Compare(a.At, b.At) })
-	detection := sim.NewDetection(cfg)
-	outages := l.outages
-	for _, o := range l.opinions {
-		for len(outages) > 0 && outages[0].At <= o.At {
-			outage := outages[0]
-			outages = outages[1:]
-			for _, id := range outage.Nodes {
-				if outage.Kind == fault.Down {
-					detection.Crashed(outage.At, id)
-				} else {
-					detection.Restarted(outage.At, id)
-				}
-			}
-		}
-		detection.Noticed(o)
-	}
-
+	detection := l.replay(cfg)
 	toSeconds := func(ns float64) float64 { return ns / 1e9 }
 	detection.SetMetrics(r, toSeconds)
 	nodeTime := cfg.NodeTime(l.outages, end) // the time for which the nodes were up, summed over all nodes
@@ -185,4 +167,30 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 		detection.SetTimeline(r, end, time.Second)
 	}
 	return nil
+}
+
+// replay passes the outages and the opinions to a new detection, in the order of time.
+func (l *memberLog) replay(cfg sim.Config) *sim.Detection {
+	slices.SortStableFunc(l.opinions, func(a, b sim.Opinion) int { return cmp.Compare(a.At, b.At) })
+	detection := sim.NewDetection(cfg)
+
+	opinions := l.opinions
+	for _, outage := range l.outages {
+		for len(opinions) > 0 && opinions[0].At < outage.At {
+			detection.Noticed(opinions[0])
+			opinions = opinions[1:]
+		}
+		for _, id := range outage.Nodes {
+			if outage.Kind == fault.Down {
+				detection.Crashed(outage.At, id)
+			} else {
+				detection.Restarted(outage.At, id)
+			}
+		}
+	}
+
+	for _, o := range opinions {
+		detection.Noticed(o)
+	}
+	return &detection
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
@@ -60,4 +61,22 @@ func TestARunWaitsAsLongAsTheDetectorMayNeed(t *testing.T) {
 	assert.Equal(t, 100*time.Second, timeout("8"))
 	assert.Greater(t, timeout("35"), 161*time.Second, "35 × ln 10 × the initial gap of 2 s")
 	assert.Equal(t, time.Hour, timeout("1000"))
+}
+
+// TestACrashAfterTheLastOpinionEndsAnAccusation has a node that wrongly lists another as dead, and then crashes.
+func TestACrashAfterTheLastOpinionEndsAnAccusation(t *testing.T) {
+	l := newMemberLog()
+	l.start, l.stop = l.start.Add(-time.Minute), func() error { return nil }
+	l.opinions = []sim.Opinion{{At: time.Second, Node: 1, Member: 2, State: gossip.Dead}}
+	l.outages = fault.Timeline{{At: 5 * time.Second, Kind: fault.Down, Nodes: []int{1}}}
+
+	design, err := experiment.ParseDesign("-n", "3", "--membership", "swim")
+	require.NoError(t, err)
+	cfg, err := design.Points[0].Setup.Config(1)
+	require.NoError(t, err)
+	cfg.Timeline = true
+
+	var r sim.Result
+	require.NoError(t, l.setMetrics(&r, cfg))
+	assert.Equal(t, []sim.Point{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}}, r.Timeline.Dead.Healthy)
 }
