@@ -161,6 +161,7 @@ func (n *Network) saveRecord(next record.Network) error {
 		return err
 	}
 	n.record = next
+	n.monitor.followRestarts(&next)
 	return nil
 }
 

@@ -30,6 +30,7 @@
 //
 // The state file also has the active faults. Each node receives the conditions of its links together with its
 // peers, so a fault takes the same steps as any other change. Other changes are possible while faults are active.
+// A Monitor tells the crashes and pauses of faults from those that come from outside.
 //
 // # Other hosts
 //

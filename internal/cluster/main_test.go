@@ -55,7 +55,7 @@ func exit(err error) {
 // testNode is the command line of a node.
 type testNode struct {
 	cfg   node.Config
-	fault string // what goes wrong: die, fail, mute or deaf
+	fault string // what goes wrong: die, fail, suspend, mute or deaf
 	who   int    // the node that it happens to; 0 means all
 }
 
@@ -135,6 +135,9 @@ func runTestNode(args []string) error {
 		return errors.New("this node dies on purpose")
 	case "fail":
 		return in.Failed(errors.New("on purpose"))
+	case "suspend":
+		_ = syscall.Kill(os.Getpid(), syscall.SIGSTOP)
+		<-ctx.Done() // the signal may take effect only after the call has returned
 	case "babble":
 		const reportFD = 4 // see handover.Files
 		_, _ = syscall.Write(reportFD, []byte("hello world\n"))

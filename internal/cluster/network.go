@@ -27,6 +27,7 @@ type Network struct {
 
 	lock     *statedir.Lock // the lock of the network, held while this process changes it
 	lifeline *host.Lifeline // nil unless the nodes end with this process, see StartOptions
+	monitor  *Monitor       // nil unless Monitor was called
 }
 
 // Record returns a copy of the record.

@@ -12,6 +12,13 @@ import (
 
 // signal sends a signal to nodes on all hosts, and waits for its effect. It returns the first failure.
 func (n *Network) signal(ids []int, sig unix.Signal) error {
+	// The monitor must know of a fault for all the time in which a process is ended or suspended.
+	if sig == unix.SIGCONT {
+		defer n.monitor.expect(ids, sig)
+	} else {
+		n.monitor.expect(ids, sig)
+	}
+
 	errs := parallel.Each(n.groupByHost(&n.record, ids), func(g hostGroup) error {
 		return g.host.Signal(g.nodes, sig)
 	})

@@ -15,7 +15,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster/handover"
-	"gossip/internal/real/proc"
 )
 
 // waitReady waits until every node reports that it is ready. It fails when a node ends or reports a failure.
@@ -71,6 +70,15 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 
 // notReadyError is the error for nodes that were not ready within the timeout. ids is ascending.
 func (l *localLaunch) notReadyError(ids []int, timeout time.Duration) error {
+	// A suspended node also keeps its peers from being ready, so name only that node.
+	for _, c := range l.children {
+		if c.Inspect().Suspended {
+			return &problem.Error{Kind: problem.TimedOut,
+				Text: fmt.Sprintf("node %d did not start: it was suspended from outside (SIGSTOP)", c.Node),
+				Hint: "none of the new nodes was left running"}
+		}
+	}
+
 	return &problem.Error{Kind: problem.TimedOut,
 		Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
 			text.Count(len(l.children), "node"), timeout, text.Ranges(ids), l.logTail(ids[0])),
@@ -91,14 +99,9 @@ func (l *localLaunch) startError(id int, reason string) error {
 // firstEnded returns a node whose process has ended, and how it ended; 0 if there is none.
 func (l *localLaunch) firstEnded() (id int, how string) {
 	for _, c := range l.children {
-		status, ended := proc.Reap(c.PID)
-		if !ended {
-			continue
+		if c.HasEnded() {
+			return c.Node, "it " + c.HowEnded()
 		}
-		if status.Signaled() {
-			return c.Node, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
-		}
-		return c.Node, fmt.Sprintf("it exited with status %d", status.ExitStatus())
 	}
 	return 0, ""
 }

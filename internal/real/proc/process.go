@@ -80,7 +80,7 @@ func (p Process) read() (processInfo, error) {
 	case startDiffers && !hasNodeCommand:
 		return processInfo{}, ErrEnded // another process has the ID
 	case info.zombie:
-		Reap(p.PID)
+		reap(p.PID)
 		return info, ErrEnded
 	case !hasStartTime:
 		return info, errNoStartTime
@@ -101,12 +101,6 @@ func refusesConnections(addr string) bool {
 func StartTime(pid int) (uint64, error) {
 	info, err := readProcess(pid)
 	return info.start, err
-}
-
-// Reap collects the exit status of a child of this process, if the child has ended.
-func Reap(pid int) (status unix.WaitStatus, hasEnded bool) {
-	got, err := unix.Wait4(pid, &status, unix.WNOHANG, nil)
-	return status, err == nil && got == pid
 }
 
 // Uptime returns the time since the machine booted. Setting the clock does not change it.
