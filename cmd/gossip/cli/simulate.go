@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -203,28 +205,27 @@ func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.D
 	return o.webUI.open(ctx, c, web.Options{}, query)
 }
 
-// runSweep makes all runs of the experiment, prints the results, and writes the plot. After an interrupt, it reports
-// the runs that have ended.
+// runSweep makes all runs of the experiment, prints the results, and writes the plot. After an interrupt, or a failure
+// of real processes, it reports the runs that have ended.
 func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.Design) error {
-	results, err := report.Run(ctx, d, c.runProgress())
+	results, runErr := report.Run(ctx, d, c.runProgress())
 	c.eraseProgress()
-	if err != nil {
-		return err
-	}
-	if results.Made == 0 {
-		return ctx.Err()
+	hasSimulationFailed := runErr != nil && o.Command != settings.Run
+	if results.Made == 0 || hasSimulationFailed {
+		return cmp.Or(runErr, ctx.Err())
 	}
 
 	if err := o.print(c, results); err != nil {
 		return err
 	}
 	if err := o.saveFigure(c, results); err != nil {
-		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
+		plotErr := problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
 			"the same --seed repeats the same runs")
+		return errors.Join(runErr, plotErr)
 	}
 
 	if results.Interrupted {
-		return ctx.Err() // an interrupted command has an exit code of its own
+		return cmp.Or(runErr, ctx.Err()) // an interrupted command has an exit code of its own
 	}
 	return nil
 }

@@ -53,6 +53,7 @@ func (r *Run) Value(name string) (float64, bool) {
 }
 
 // MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished runs are nil, and there is no error.
+// If a run fails, MakeRuns returns its error together with the runs that were finished before.
 func (d *Design) MakeRuns(ctx context.Context, progress Progress) ([]*Run, error) {
 	all := Shard{Number: 1, Count: 1}
 	return d.makeRuns(ctx, all.indexes(d), progress)
@@ -102,10 +103,10 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 
 	err := group.Wait()
 	isInterrupted := ctx.Err() != nil
-	if err != nil && !isInterrupted {
-		return nil, err
+	if isInterrupted {
+		return made, nil
 	}
-	return made, nil
+	return made, err
 }
 
 // makeRun sets up and makes one run. point is the index of its point, and number is its Run.Number.

@@ -22,12 +22,10 @@ type Report struct {
 }
 
 // Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
+// If a run fails, Run returns its error together with the report of the finished runs.
 func Run(ctx context.Context, d *experiment.Design, progress experiment.Progress) (*Report, error) {
 	made, err := d.MakeRuns(ctx, progress)
-	if err != nil {
-		return nil, err
-	}
-	return New(d, made), nil
+	return New(d, made), err
 }
 
 // New summarizes the runs, which are ordered by point. A nil run was not finished.
