@@ -2,11 +2,14 @@ package cli
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/realrun"
@@ -52,7 +55,7 @@ eighth of the nodes are killed at the end to compare failure detection times.
 
 With protocol learning, both sides learn for 10 cycles, and the test errors are compared.
 
-` + exitStatus(exitGoal, exitTimedOut),
+` + exitStatus(exitGoal, exitTimedOut, exitInconclusive),
 		Example: `  gossip compare
   gossip compare circular -n 8 --protocol dedup --messages 10
   gossip compare random 4 --protocol rumor --param k=3 --seed 7 -o json
@@ -112,15 +115,7 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 		return err
 	}
 
-	opts.network.printNotes(c)
-	workload := gossip.Workload{
-		Nodes:        opts.Nodes,
-		Messages:     min(opts.Load.Count, 1), // the messages are published one at a time
-		Size:         opts.Load.Size,
-		LosesPackets: opts.Links.LosesPackets(),
-		ChangesTexts: opts.Faults.Has(fault.Corrupt) && !opts.Node.Signed,
-	}
-	c.noteEach(opts.Protocol.Notes(workload)...)
+	opts.printNotes(c)
 
 	release := holdSignals() // a second Ctrl-C must not keep Run from stopping the temporary network
 	defer release()
@@ -133,4 +128,50 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 		return err
 	}
 	return report.Disagreement()
+}
+
+// printNotes says how the settings were understood. Text gets only the most important notes, and JSON all.
+func (o *compareOptions) printNotes(c *cli) {
+	const maxNotes = 2
+	notes := o.notes(c.wantsJSON())
+	if c.wantsJSON() {
+		c.noteEach(notes...)
+		return
+	}
+
+	if hidden := len(notes) - maxNotes; hidden > 0 {
+		notes = notes[:maxNotes]
+		notes[maxNotes-1] += " (-o json prints " + text.Count(hidden, "more note") + ")"
+	}
+	for _, note := range notes {
+		const indent = "  "
+		lines := text.Wrap("note: "+text.Printable(note), text.Width-len(indent))
+		c.note("%s", strings.Join(lines, "\n"+indent))
+	}
+
+	notePresetSettings(c, &o.network.Preset, o.network.Topology)
+	o.network.noteSeed(c)
+}
+
+// notes returns all notes, the most important first: how the input was read, what distorts or limits the results, and
+// which settings were ignored or adapted.
+func (o *compareOptions) notes(isForJSON bool) []string {
+	network, sweep := &o.network, o.network.sweep
+	workload := gossip.Workload{
+		Nodes:        o.Nodes,
+		Messages:     min(o.Load.Count, 1), // the messages are published one at a time
+		Size:         o.Load.Size,
+		LosesPackets: o.Links.LosesPackets(),
+		ChangesTexts: o.Faults.Has(fault.Corrupt) && !o.Node.Signed,
+	}
+
+	var fileNote string
+	if !isForJSON { // JSON has the field file_ids
+		fileNote = o.Graph.FileInfo().Note()
+	}
+
+	notes := slices.Concat([]string{fileNote}, network.InputNotes, sweep.NetworkNotes,
+		o.Protocol.Notes(workload), sweep.Notes,
+		sweep.UnusedNotes, sweep.ParamNotes, network.Preset.Notes, []string{sweep.TopologyNote, network.dataNote()})
+	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 }

@@ -137,8 +137,8 @@ func (a *networkArgs) checkOverwrite(flag, output string, otherInputs ...string)
 func (a *networkArgs) printNotes(c *cli) {
 	sweep := a.sweep
 	c.noteEach(slices.Concat(a.InputNotes, sweep.UnusedNotes, sweep.ParamNotes)...)
-	if a.setup.Data != nil {
-		c.noteEach(cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary)
+	if note := a.dataNote(); note != "" {
+		c.noteEach(note)
 	}
 
 	if c.quiet {
@@ -158,13 +158,26 @@ func (a *networkArgs) printNotes(c *cli) {
 	noteGraphFile(c, a.graph.FileInfo())
 }
 
-// notePreset prints the settings that a preset has chosen, as a command line that begins with args, the arguments
-// TOPOLOGY [PARAM].
+// dataNote describes the training data. It returns "" if there is none.
+func (a *networkArgs) dataNote() string {
+	if a.setup.Data == nil {
+		return ""
+	}
+	return cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary
+}
+
+// notePreset prints how a preset was adapted, and the settings that it has chosen.
 func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
+	c.noteEach(preset.Notes...)
+	notePresetSettings(c, preset, args)
+}
+
+// notePresetSettings prints the settings that a preset has chosen, as a command line that begins with args, the
+// arguments TOPOLOGY [PARAM].
+func notePresetSettings(c *cli, preset *scenario.PresetUse, args []string) {
 	if preset.Name == "" {
 		return
 	}
-	c.noteEach(preset.Notes...)
 
 	words := slices.Concat(args, preset.Words())
 	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(words, " "))

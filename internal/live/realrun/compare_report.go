@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -247,9 +248,32 @@ func (r Compared) addLinkRows(head *text.Table, p text.Page) {
 	}
 }
 
+// writeMetrics writes the table of metrics. It leaves out the units if the table would be too wide with them.
 func (r Compared) writeMetrics(p text.Page) error {
-	var t text.Table
-	t.Row("METRIC", "REAL", "SIMULATED", "95% OF RUNS", "", "UNIT")
+	rows := r.metricRows()
+	var widths text.Columns
+	for _, row := range rows {
+		widths.Fit(row...)
+	}
+	isTooWide := func(row []string) bool {
+		line := strings.TrimSuffix(widths.Line(row...), "\n")
+		return utf8.RuneCountInString(line) > text.Width
+	}
+	hasUnits := !slices.ContainsFunc(rows, isTooWide)
+
+	t := text.Table{Keys: 1}
+	for _, row := range rows {
+		if !hasUnits {
+			row = row[:len(row)-1]
+		}
+		t.Row(row...)
+	}
+	return t.Write(p)
+}
+
+// metricRows returns the cells of the table of metrics, beginning with its head. The last column has the units.
+func (r Compared) metricRows() [][]string {
+	rows := [][]string{{"METRIC", "REAL", "SIMULATED", "95% OF RUNS", "VERDICT", "UNIT"}}
 	for _, m := range detectionFirst(r.Metrics) {
 		format := text.FourDigits
 		unit := m.Unit
@@ -263,9 +287,9 @@ func (r Compared) writeMetrics(p text.Page) error {
 			simulated = format(*m.Simulated)
 			between = format(*m.Low) + " to " + format(*m.High)
 		}
-		t.Row(m.Name, format(m.Real), simulated, between, string(m.Verdict), unit)
+		rows = append(rows, []string{m.Name, format(m.Real), simulated, between, string(m.Verdict), unit})
 	}
-	return t.Write(p)
+	return rows
 }
 
 // detectionFirst puts the metrics of failure detection before the others.

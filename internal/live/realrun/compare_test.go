@@ -146,3 +146,18 @@ func TestVerdicts(t *testing.T) {
 	assert.Contains(t, out.String(), "2%")
 	assert.NotContains(t, out.String(), " \n")
 }
+
+func TestWideMetricsLoseTheirUnits(t *testing.T) {
+	bytes := 123456789.0
+	r := Compared{Metrics: []comparedMetric{
+		{Name: "payload_bytes", Unit: "bytes", Real: bytes, Simulated: &bytes, Low: &bytes, High: &bytes,
+			Verdict: equal},
+		{Name: "traffic", Unit: "updates/node", Real: 3, Verdict: outside},
+	}}
+	var out strings.Builder
+	require.NoError(t, r.writeMetrics(text.Page{Writer: &out}))
+	assert.Equal(t, 3, strings.Count(out.String(), "\n"), "one table")
+	for line := range strings.SplitSeq(out.String(), "\n") {
+		assert.LessOrEqual(t, len(line), text.Width, line)
+	}
+}
