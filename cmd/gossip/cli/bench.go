@@ -49,7 +49,7 @@ Other traffic during the benchmark is included in the relays, bytes and CPU time
 time that this command itself used. The messages remain stored in the network afterwards. Byzantine nodes are
 left out of all figures, unless --from names one.
 
-` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
+` + exitStatus(exitTimedOut, exitInconclusive, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip bench
   gossip bench --rate 1000 --from 1
   gossip bench --window 256 --size 1KiB --messages 50000 -o json`,

@@ -147,6 +147,6 @@ func TestCompareEndsIfANodeIsSuspended(t *testing.T) {
 	require.NoError(t, syscall.Kill(network.Record().Nodes[1].PID, syscall.SIGSTOP))
 	require.Error(t, compare.Wait())
 	assert.Equal(t, exitTimedOut, compare.ProcessState.ExitCode())
-	assert.Contains(t, fmt.Sprint(compare.Stderr), "node 2 did not answer within 10s")
+	assert.Contains(t, fmt.Sprint(compare.Stderr), "node 2 was suspended from outside (SIGSTOP)")
 	requireEnded(t, network)
 }

@@ -28,11 +28,14 @@ ones dead.
 When many nodes share a few CPU cores, the measured times are meaningful only if link latency outweighs CPU
 time. The default latency is 5ms..20ms, as in the simulator.
 
+If a node ends or is suspended without a --fault, or the machine is frozen for 3 seconds, that run does not count.
+The command then reports the finished runs, and fails with the cause.
+
 The flags of gossip simulate that are not listed here work only in the simulator, and are refused.
 Aggregation protocols cannot be combined with --fault. A run of protocol learning lasts until --until, by default for
 100 cycles; --param interval=100ms makes these take 10 seconds.
 
-` + exitStatus(exitTimedOut, exitBusy),
+` + exitStatus(exitTimedOut, exitInconclusive, exitBusy),
 		Example: `  gossip run experiment.toml
   gossip run experiment.toml -n 64 --latency 50ms..200ms --runs 5 -o json`,
 		Args: func(cmd *cobra.Command, args []string) error {

@@ -62,7 +62,7 @@ func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)
 		return Result{}, err
 	}
 
-	if err := r.measure(ctx); err != nil {
+	if err := observe.GuardAgainstFreeze(ctx, r.measure); err != nil {
 		return Result{}, err
 	}
 	return r.result(ctx.Err() != nil), nil
@@ -155,15 +155,28 @@ func (r *run) measure(ctx context.Context) error {
 		return err
 	}
 
-	for _, n := range r.nodes {
-		if n.err != nil && r.usage.live[n.id] {
-			r.note("warning: %s", text.Printable(n.err.Error()))
-		}
-	}
+	r.warnOfFailedNodes()
 	if len(r.messages) == 0 && ctx.Err() == nil {
 		return r.noneAccepted()
 	}
 	return nil
+}
+
+// warnOfFailedNodes names the nodes that have exited or failed to reply during the load.
+func (r *run) warnOfFailedNodes() {
+	var exited []int
+	for _, n := range r.nodes {
+		switch {
+		case !r.usage.live[n.id]:
+			exited = append(exited, n.id)
+		case n.err != nil:
+			r.note("warning: %s", text.Printable(n.err.Error()))
+		}
+	}
+
+	if len(exited) > 0 {
+		r.note("warning: %s exited during the benchmark; only live nodes count", text.Nodes(exited))
+	}
 }
 
 // awaitTimers waits until no node has messages pending, and returns the time at which the wait ended.

@@ -3,6 +3,7 @@
 //   - Publish publishes a text at a node, and can wait until enough of the nodes have it.
 //   - Trace finds out how one message spread, and Watch reports events as they happen.
 //   - Peers shows the peers of the nodes, and OpenLogs reads their logs.
+//   - Guard ends a measurement that something else has made invalid, such as a freeze of the machine.
 //
 // A node that does not reply is reported, and never waited for longer than Timeout.
 //

@@ -12,5 +12,6 @@
 //	realrun.Prepare(design, false, realrun.NodeOptions{})
 //	results, err := report.Run(ctx, design, nil)
 //
-// Each run starts a network of its own in a temporary state directory, and always stops it.
+// Each run starts a network of its own in a temporary state directory, and always stops it. A run fails if a
+// node ends or is suspended without a fault, or if the machine is frozen for seconds.
 package realrun

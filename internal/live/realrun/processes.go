@@ -91,16 +91,20 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	if err != nil {
 		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
 	}
-	stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
-	p.running, err = stateDir.Start(ctx, p.startOptions())
-	if err != nil {
+
+	var real outcome
+	err = observe.GuardAgainstFreeze(ctx, func(ctx context.Context) (err error) {
+		stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
+		if p.running, err = stateDir.Start(ctx, p.startOptions()); err != nil {
+			return err
+		}
+		real, err = p.measureMonitored(ctx)
+		return err
+	})
+	if p.running == nil {
 		return outcome{}, errors.Join(err, os.RemoveAll(dir))
 	}
 
-	p.nodes = p.running.Record().Nodes
-	p.audience = p.Audience()
-	real, err := p.measure(ctx)
-	p.disconnect()
 	// Report the root cause: an interrupt or a panic also makes the measurement fail.
 	err = cmp.Or(ctx.Err(), p.running.ProtocolPanic(), err)
 
@@ -132,8 +136,30 @@ func (p *processes) startOptions() cluster.StartOptions {
 	}
 }
 
+// measureMonitored is like measure, but fails if a node ends or is suspended without a fault that says so. The metrics
+// would count such a node as healthy.
+func (p *processes) measureMonitored(ctx context.Context) (real outcome, err error) {
+	const timePerNode = time.Millisecond // makes the checks rarer in a large network, whose nodes need the CPUs
+	interval := observe.GuardInterval + time.Duration(p.Graph.Len())*timePerNode
+	monitor := p.running.Monitor()
+
+	err = observe.Guard(ctx, interval, monitor.Check, func(ctx context.Context) (err error) {
+		real, err = p.measure(ctx)
+		if err != nil && problem.KindOf(err) == problem.Failed {
+			// A process closes its connections before it has ended. Give the monitor the time to find that cause.
+			const exitTime = 2 * time.Second
+			wait.Sleep(ctx, exitTime)
+		}
+		return err
+	})
+	return real, err
+}
+
 // measure runs the workload in the running network, and collects the metrics.
 func (p *processes) measure(ctx context.Context) (real outcome, err error) {
+	p.nodes = p.running.Record().Nodes
+	p.audience = p.Audience()
+	defer p.disconnect()
 	if err := p.connect(ctx); err != nil {
 		return real, err
 	}

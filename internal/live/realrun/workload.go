@@ -3,7 +3,6 @@ package realrun
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -125,8 +124,8 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 	}
 	// A message that its origin did not accept has an empty reply.
 	accepted = slices.DeleteFunc(accepted, func(reply wire.PostReply) bool { return reply.ID == "" })
-	errs = append(errs, faultsErr)
-	return accepted, errors.Join(errs...)
+	firstErr := cmp.Or(errs...) // the later messages usually fail for the same reason
+	return accepted, cmp.Or(faultsErr, firstErr)
 }
 
 // publish publishes the message with the given index at its origin.
