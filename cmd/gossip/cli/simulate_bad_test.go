@@ -29,7 +29,7 @@ func ofSimulations() []badLine {
 		line("scenario of nothing", `invalid value "" for --scenario: it must be a file name`, "",
 			"--scenario", ""),
 		line("values of nothing",
-			`invalid value "" for --values: it must be ids, uniform, or the name of a file`, "",
+			`invalid value "" for --values: it must be ids, uniform, a number, or the name of a file`, "",
 			"--protocol", "pushsum", "--values", ""),
 		line("metric of nothing", `invalid value "" for --metric: it must be the name of a metric`, "",
 			"--metric", ""),

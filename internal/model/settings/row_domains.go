@@ -125,10 +125,17 @@ func File(noun string, keywords ...string) Domain {
 	return d
 }
 
+// anyNumber is a keyword of File that matches every number.
+const anyNumber = "NUMBER"
+
 // NamesFile reports whether a value is the path of an input file. In a scenario file, such a path is relative to the
 // scenario file. No output may overwrite an input file.
 func (d Domain) NamesFile(value string) bool {
 	matches := func(keyword string) bool {
+		if keyword == anyNumber {
+			_, err := strconv.ParseFloat(value, 64)
+			return err == nil
+		}
 		isPrefix := strings.HasSuffix(keyword, ":")
 		return value == keyword || (isPrefix && strings.HasPrefix(value, keyword))
 	}

@@ -250,9 +250,9 @@ func otherWorkRows() []Row {
 		{
 			Name: "values",
 			Help: "`source` of the values that aggregation protocols average: ids (the node IDs), uniform (0 to 1), " +
-				"uniform:LOW..HIGH, or a file with one number per line",
+				"uniform:LOW..HIGH, a number for all nodes, or a file with one number per line",
 			Form:    Single,
-			Domain:  File("ids, uniform, or the name of a file", "ids", "uniform", "uniform:"),
+			Domain:  File("ids, uniform, a number, or the name of a file", "ids", "uniform", "uniform:", anyNumber),
 			Default: "ids",
 			Neutral: "ids",
 			Example: "uniform",

@@ -38,9 +38,9 @@ func (v Values) ForNodes(n int, seed uint64) []float64 {
 	return values
 }
 
-// readValues reads the argument of --values: ids, uniform, uniform:LOW..HIGH, or the name of a file.
+// readValues reads the argument of --values: ids, uniform, uniform:LOW..HIGH, a number, or the name of a file.
 func readValues(name string) (Values, error) {
-	const hint = "--values takes ids, uniform, uniform:0..100, or a file with one number per line"
+	const hint = "--values takes ids, uniform, uniform:0..100, a number, or a file with one number per line"
 	switch name {
 	case "ids":
 		return Values{}, nil
@@ -58,6 +58,10 @@ func readValues(name string) (Values, error) {
 		return Values{Uniform: true, Low: ends[0], High: ends[1]}, nil
 	}
 
+	if _, err := strconv.ParseFloat(name, 64); err == nil {
+		return sameValues(name)
+	}
+
 	file, err := os.Open(name)
 	if err != nil {
 		return Values{}, problem.Usagef("--values: %v", err).WithHint(hint)
@@ -71,9 +75,26 @@ func readValues(name string) (Values, error) {
 	return Values{Listed: listed}, nil
 }
 
+// sameValues returns the values that give every node the same number.
+func sameValues(number string) (Values, error) {
+	if info, err := os.Stat(number); err == nil && !info.IsDir() {
+		return Values{}, problem.Usagef("--values %s is both a number and the name of a file", number).
+			WithHint(fmt.Sprintf("write ./%s for the file, or uniform:%[1]s..%[1]s for the number", number))
+	}
+
+	numbers, err := readNumbers(strings.NewReader(number))
+	if err != nil {
+		return Values{}, problem.Usagef("--values %s: it must be a number from %g to %g",
+			number, -largestValue, largestValue)
+	}
+	return Values{Uniform: true, Low: numbers[0], High: numbers[0]}, nil
+}
+
+// largestValue limits the absolute values of an aggregation, because the sum of their squares must be finite.
+const largestValue = 1e100
+
 // readNumbers reads a number from each line. It skips blank lines.
 func readNumbers(in io.Reader) ([]float64, error) {
-	const largest = 1e100 // the sum of squares must be finite
 	lines := bufio.NewScanner(in)
 	var numbers []float64
 	line := 0 // the number of the last line that was read
@@ -87,10 +108,10 @@ func readNumbers(in io.Reader) ([]float64, error) {
 		}
 
 		x, err := strconv.ParseFloat(text, 64)
-		isInRange := math.Abs(x) <= largest // false for NaN
+		isInRange := math.Abs(x) <= largestValue // false for NaN
 		if err != nil || !isInRange {
 			return nil, fmt.Errorf("line %d: %.40q is not a number from %g to %g",
-				line, text, -largest, largest)
+				line, text, -largestValue, largestValue)
 		}
 		numbers = append(numbers, x)
 		if len(numbers) > topology.MaxNodes {

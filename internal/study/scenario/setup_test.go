@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -142,6 +143,21 @@ func TestValues(t *testing.T) {
 	assert.InDelta(t, 500, sum, 30)
 	assert.Equal(t, drawn, Values{Uniform: true, High: 1}.ForNodes(1000, 1))
 	assert.NotEqual(t, drawn, Values{Uniform: true, High: 1}.ForNodes(1000, 2))
+}
+
+func TestANumberIsTheValueOfEveryNode(t *testing.T) {
+	t.Chdir(t.TempDir())
+	values, err := readValues("-2.5")
+	require.NoError(t, err)
+	assert.Equal(t, []float64{-2.5, -2.5, -2.5}, values.ForNodes(3, 1))
+	assert.False(t, Simulation().Flag("values").Domain.NamesFile("-2.5"))
+
+	_, err = readValues("NaN")
+	assert.ErrorContains(t, err, "it must be a number from")
+
+	require.NoError(t, os.WriteFile("7", []byte("1\n"), 0o600))
+	_, err = readValues("7")
+	assert.ErrorContains(t, err, "both a number and the name of a file")
 }
 
 // Texts of all sizes have the right length.
