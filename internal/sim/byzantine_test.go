@@ -99,7 +99,7 @@ func TestByzantineNodesInAnAggregation(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "averaging"), topology.Full, 5, 1, "drop 5")
 	cfg.Messages = nil
 	r := run(t, cfg)
-	assert.Equal(t, trace.Converged, r.End)
+	assert.Equal(t, trace.Settled, r.End)
 	relativeError, _ := r.Value("relative_error")
 	assert.InDelta(t, 0.5/3, relativeError, 0.1)
 

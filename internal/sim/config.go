@@ -64,8 +64,8 @@ type Config struct {
 	// Values are the inputs of an aggregation, by node index; nil means that each node's input is its ID.
 	Values []float64
 	// Error ends a run of aggregation when the estimates of all live nodes are this close to the true mean. The bound
-	// is relative to the mean, or to the largest value if the mean is nearly 0. If Error is 0, the protocol alone
-	// decides when it has converged.
+	// is relative to the mean, or to the largest value if the mean is nearly 0. If Error is 0, the run lasts until
+	// all nodes have settled, and has converged if the estimates are then within settings.DefaultError.
 	Error float64
 
 	// Data is the training and test data for a protocol that learns; nil means dataset.Synthetic.

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 )
 
@@ -14,8 +15,7 @@ type estimates struct {
 	ranks      Ranks   // nil unless the protocol computes a median
 	scale      float64 // the divisor of relative errors: |truth|, or the largest absolute input if truth is nearly 0
 
-	mass         float64 // the sum of the initial values, which the exchanges should conserve
-	absoluteMass float64 // the sum of the absolute initial values; the mass error is relative to it
+	initial initialMass // the mass at the start; zero unless the protocol computes a mean
 
 	roundLength int64 // in ns
 	rounds      int   // the number of rounds that are over
@@ -45,7 +45,7 @@ func (e *estimates) prepare(s *simulation) {
 
 	var largest float64 // the largest absolute input
 	if protocol.Info().Statistic == gossip.Mean {
-		e.noteMass(s)
+		e.initial = s.initialMass()
 		e.truth, largest = s.trueMean()
 	} else {
 		e.ranks = s.honestRanks()
@@ -66,15 +66,6 @@ func (e *estimates) prepare(s *simulation) {
 
 // isMedian reports whether the protocol computes a median.
 func (e *estimates) isMedian() bool { return e.ranks != nil }
-
-// noteMass sums up the initial values of all nodes.
-func (e *estimates) noteMass(s *simulation) {
-	for i := range s.nodes {
-		initial := s.nodes[i].SumWeight().Sum
-		e.mass += initial
-		e.absoluteMass += math.Abs(initial)
-	}
-}
 
 // trueMean returns the weighted mean of the initial values, and the largest absolute value. If the run has liars, both
 // results consider only the honest nodes.
@@ -108,12 +99,14 @@ func (e *estimates) endRound(s *simulation) trace.End {
 	switch {
 	case s.hasPendingInput(), s.stateSpreads():
 		return ""
-	case s.cfg.Error == 0 && e.allSettled(s):
+	case s.cfg.Error > 0 && e.withinError(s, s.cfg.Error):
 		return trace.Converged
-	case s.cfg.Error > 0 && e.withinError(s):
-		return trace.Converged
-	case s.cfg.Error > 0 && e.allSettled(s):
-		return trace.Settled // the estimates are too far off, and will not improve
+	case e.allSettled(s):
+		// Without a bound, the protocol decides when the run ends, but not whether its result is right.
+		if s.cfg.Error == 0 && e.withinError(s, settings.DefaultError) {
+			return trace.Converged
+		}
+		return trace.Settled
 	case e.isDisturbedTooLong(s):
 		return trace.Expired
 	}
@@ -165,9 +158,9 @@ func (s *simulation) isAmongDroppers(i int) bool {
 	return true
 }
 
-// withinError reports whether all estimates are as exact as Config.Error demands.
-func (e *estimates) withinError(s *simulation) bool {
-	bound := s.cfg.Error * e.scale
+// withinError reports whether all estimates are within a relative error of the truth.
+func (e *estimates) withinError(s *simulation, relativeError float64) bool {
+	bound := relativeError * e.scale
 	for i := range s.nodes {
 		if !s.isLiveHonest(i) {
 			continue
@@ -215,8 +208,8 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	}
 
 	r.Set("relative_error", e.maxRelativeError(s))
-	if e.absoluteMass > 0 {
-		r.Set("mass_error", math.Abs(s.totalMass()-e.mass)/e.absoluteMass)
+	if e.initial.Weight > 0 {
+		r.Set("mass_error", e.initial.errorOf(s.remainingMass()))
 	}
 	r.Set("rounds", float64(e.rounds))
 
@@ -226,8 +219,8 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	}
 }
 
-// maxRelativeError returns the largest relative error of a live honest node. It is infinite if such a node has no
-// estimate.
+// maxRelativeError returns the largest relative error of a live honest node. A node without an estimate has
+// the error 1, like a node that estimates 0.
 func (e *estimates) maxRelativeError(s *simulation) (worst float64) {
 	for i := range s.nodes {
 		if !s.isLiveHonest(i) {
@@ -236,19 +229,8 @@ func (e *estimates) maxRelativeError(s *simulation) (worst float64) {
 		if estimate, ok := s.nodes[i].Estimate(); ok {
 			worst = max(worst, math.Abs(estimate-e.truth)/e.scale)
 		} else {
-			worst = math.Inf(1)
+			worst = max(worst, 1)
 		}
 	}
 	return worst
-}
-
-// totalMass returns the mass that is in flight, was lost, or is held by live nodes.
-func (s *simulation) totalMass() float64 {
-	total := s.tally.massInFlight + s.tally.lostMass
-	for i := range s.nodes {
-		if !s.faults.down(uint32(i)) {
-			total += s.nodes[i].SumWeight().Sum
-		}
-	}
-	return total
 }

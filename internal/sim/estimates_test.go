@@ -52,16 +52,14 @@ func TestAMeanNextToNothing(t *testing.T) {
 	}
 }
 
-// TestAMeanOfNothing: if all values are 0, there is no relative mass error.
+// TestAMeanOfNothing: if all values are 0, the mass error is that of the weights.
 func TestAMeanOfNothing(t *testing.T) {
 	r := run(t, Config{
 		Graph: graph(t, topology.Full, 3, 0), Protocol: newProtocol(t, "pushsum"), Values: make([]float64, 3),
 		Error: 1e-6,
 	})
 	assert.Equal(t, trace.Converged, r.End)
-	requireFigures(t, figures{"relative_error": 0}, r)
-	_, ok := r.Value("mass_error")
-	assert.False(t, ok)
+	requireFigures(t, figures{"relative_error": 0, "mass_error": 0}, r)
 }
 
 // TestPositiveValuesAreJudgedByTheirMean, however far it is below the largest value.

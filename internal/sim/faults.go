@@ -243,7 +243,6 @@ func (f *faults) restart(c *fault.Change) {
 			panic(err) // the same settings worked before
 		}
 		f.sim.nodes[i].DriverCount = load
-		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // the node brings its input into the aggregation again
 
 		f.sim.tellConduct(i)
 		if f.sim.members.on {

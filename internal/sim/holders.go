@@ -111,7 +111,7 @@ func (t *tally) textReplaced(i uint32, m *gossip.Message) {
 	t.unfinished.add(state, audience.live, 1)
 }
 
-// nodeEnded notes that a node has crashed, and has lost its messages and its value of an aggregation.
+// nodeEnded notes that a node has crashed, and has lost its messages.
 func (t *tally) nodeEnded(i uint32) {
 	for _, r := range t.sim.nodes[i].Store().From(0) {
 		t.addHolder(i, &t.messages[t.indexOf(r.Message)], r.Message, -1)
@@ -120,7 +120,6 @@ func (t *tally) nodeEnded(i uint32) {
 	t.deliveriesAtCrash[i] = int32(len(t.deliveries))
 	t.arrivedAtDead += int64(t.copiesByNode[i])
 	t.copiesByNode[i] = 0
-	t.lostMass += t.sim.nodes[i].SumWeight().Sum
 }
 
 // recount recomputes t.unfinished, which depends on the number of live nodes.

@@ -116,11 +116,12 @@ var metrics = [...]Metric{
 	{"relative_error", "ratio", "maximum relative error", "Kempe et al. 2003", aggregation,
 		"aggregation: maximum difference between a live node's final estimate and the true mean or median, " +
 			"divided by that, or by the largest absolute value if that is near 0; a median, and a mean with " +
-			"liars, is that of the honest nodes' values"},
-	{"mass_error", "ratio", "relative error of the sum", "Kempe et al. 2003", aggregation.with(ofMean).simulated(),
-		"aggregation: error in mass conservation: the difference between the initial sum and the sum " +
-			"over nodes, packets in flight and lost packets, divided by the sum of the absolute initial " +
-			"values; undefined if all values are 0"},
+			"liars, is that of the honest nodes' values; a node without an estimate has the error 1"},
+	{"mass_error", "ratio", "fraction of the mass lost or added", "Kempe et al. 2003",
+		aggregation.with(ofMean).simulated(),
+		"aggregation: fraction of the initial mass that was lost or added on balance: the change in the total " +
+			"of the values or of the weights, whichever is larger, over the live nodes and the packets in " +
+			"flight; the change in the values is relative to the sum of their absolute initial values"},
 	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", aggregation.simulated(),
 		"aggregation: number of rounds, or protocol cycles in continuous time, until the run ends"},
 	{"rank_error", "fraction", "error in rank", "Doerr et al. 2011", aggregation.with(ofMedian),

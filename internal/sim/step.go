@@ -118,7 +118,6 @@ func sendsDirectly(cfg Config) bool {
 // membership learns that the link failed. A datagram needs no link, so it is counted as sent even then.
 func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 	if s.hasFaults() && s.faults.linkDown(from, to) && !p.Datagram() {
-		s.tally.lostMass += p.Mass().Sum
 		if s.members.on {
 			s.members.failed = append(s.members.failed, linkEnd{from, to})
 		}

@@ -57,9 +57,7 @@ type tally struct {
 	skipBytes bool // do not compute the size of aggregation packets
 	skipSent  bool // do not count or measure sent packets, because the results would be unused; see settle
 
-	// The mass of an aggregation is the sum of the values that nodes and packets hold.
-	massInFlight float64 // the mass that the packets in flight carry
-	lostMass     float64 // the lost mass, minus the mass that duplicates and restarted nodes added
+	massInFlight mass // the mass that the packets of an aggregation in flight carry
 
 	// awaitsRequests makes offersInFlight include requests. It is set for a user's protocol, whose nodes may all be
 	// inactive while a request is in flight.
@@ -232,22 +230,18 @@ func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	} else if p.Kind.Announces() || (t.awaitsRequests && p.Kind.Role == protocol.Request && p.Control != nil) {
 		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
-		t.massInFlight += float64(copies) * p.Mass().Sum
+		t.massInFlight.add(p.Mass(), copies)
 	}
 }
 
 // countDuplicate counts the second copy that the network made of a packet.
-func (t *tally) countDuplicate(p *gossip.Packet) {
-	t.addInFlight(p, 1)
-	t.lostMass -= p.Mass().Sum
-}
+func (t *tally) countDuplicate(p *gossip.Packet) { t.addInFlight(p, 1) }
 
 func (t *tally) countLost(from uint32, p *gossip.Packet) {
 	if t.isCounted(from, p) {
 		t.lost++
 	}
 	t.addInFlight(p, -1)
-	t.lostMass += p.Mass().Sum
 }
 
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {

@@ -145,12 +145,15 @@ func (g *Given) Names() (names []string) {
 	return names
 }
 
+// DefaultError is the default of --error.
+const DefaultError = 1e-6
+
 // Apply puts the settings into a network. If the command chooses a protocol, n.Protocol must be set already. In a
 // sweep, point has the current value of each list flag, by Flag.Key.
 func (g *Given) Apply(n *Network, point map[string]Value) {
 	n.Load = Load{Count: 1, Node: 1}
 	if n.Protocol != nil && n.Protocol.Info().Aggregates() {
-		n.Error = 1e-6 // the default of --error
+		n.Error = DefaultError
 	}
 
 	for _, f := range g.All {

@@ -8,8 +8,8 @@ type End string
 const (
 	Quiet     End = "quiet"     // nothing is left to spread
 	Covered   End = "covered"   // every live node has all messages
-	Converged End = "converged" // the estimates are as exact as --error or the protocol demands
-	Settled   End = "settled"   // no estimate changes any more, but not all are as exact as --error
+	Converged End = "converged" // the estimates are as exact as --error demands
+	Settled   End = "settled"   // the protocol finds all estimates stable, but some are not that exact
 	Stuck     End = "stuck"     // no node that still spreads something can reach a peer that lacks it
 	Expired   End = "until"     // the time limit is reached
 )
