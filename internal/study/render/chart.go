@@ -66,6 +66,10 @@ type Series struct {
 
 	// Apart says that the points are not joined. Low and High are then x values: the ends of horizontal error bars.
 	Apart bool
+
+	// CutShort has the indexes of the points whose values show a time limit, rather than a result. If the chart marks
+	// its points, these are not joined to the curve.
+	CutShort []int
 }
 
 const (

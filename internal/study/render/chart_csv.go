@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/lazyre"
+	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
 )
 
@@ -26,6 +27,9 @@ func (c Chart) WriteCSV(out io.Writer) error {
 			if c.Y.Names != nil {
 				row = append(row, plainCell(c.Y.nameAt(s.Y[k])))
 			}
+			if c.hasCutShort() {
+				row = append(row, flagCell(s.IsCutShort(k)))
+			}
 			w.Write(row)
 		}
 	}
@@ -37,6 +41,9 @@ func (c Chart) columns() []string {
 	own := []string{"curve", "label", c.X.Name, c.Y.Name, "low", "high"}
 	if c.Y.Names != nil {
 		own = append(own, "name")
+	}
+	if c.hasCutShort() {
+		own = append(own, "cut_short")
 	}
 
 	keys := mapped(c.Keys, func(key string) string {
@@ -80,12 +87,22 @@ func cell(values []float64, k int) string {
 	return strconv.FormatFloat(values[k], 'g', digits, 64)
 }
 
+// flagCell writes a boolean as a number, by which pgfplots can filter.
+func flagCell(isSet bool) string {
+	if isSet {
+		return "1"
+	}
+	return "0"
+}
+
 // groupedNumber matches a number with commas between the thousands.
 var groupedNumber = lazyre.New(`\b\d{1,3}(,\d{3})+\b`)
 
 // plainCell rewrites a text for pgfplots, which does not support quoted cells and treats % as the start of a comment.
-func plainCell(text string) string {
+// It also escapes control characters, because the file may be shown on a terminal.
+func plainCell(s string) string {
 	removeCommas := strings.NewReplacer(",", "").Replace
-	text = groupedNumber().ReplaceAllStringFunc(text, removeCommas)
-	return strings.NewReplacer(",", ";", "%", " percent", "\n", " ").Replace(text)
+	s = groupedNumber().ReplaceAllStringFunc(s, removeCommas)
+	s = strings.NewReplacer(",", ";", "%", " percent", "\n", " ").Replace(s)
+	return text.Printable(s)
 }

@@ -291,14 +291,19 @@ func (l *chartLayout) drawAxisLabels() {
 
 // drawSeries draws all bands, then all curves, then all markers, so that no band covers a curve.
 func (l *chartLayout) drawSeries() {
-	var bands, curves, marks []shape
+	var bands, curves, marks, cutShort []shape
 	for i, s := range l.chart.Series {
 		style := l.chart.style(i)
+		cutShort = append(cutShort, l.plot.drawCutShort(s, style)...)
+		if l.chart.Points {
+			s = s.withoutCutShort()
+		}
+
 		bands = append(bands, l.plot.drawBand(s, style)...)
 		curves = append(curves, l.plot.drawCurve(s, style))
 		marks = append(marks, l.plot.drawMarks(s, style, l.chart.Points)...)
 	}
-	l.figure.shapes = slices.Concat(l.figure.shapes, bands, curves, marks)
+	l.figure.shapes = slices.Concat(l.figure.shapes, bands, curves, marks, cutShort)
 }
 
 // describe sets the name and the summary of the figure.

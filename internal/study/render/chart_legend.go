@@ -146,7 +146,7 @@ const bandOpacity = 0.17
 type legend struct {
 	spacing
 	chart       Chart
-	names       []paragraph // the names of the series; empty if no series has a name
+	names       []paragraph // the texts of the entries; see legendNames
 	below       bool        // the legend is below the plot
 	columns     int         // the number of names side by side; more than 1 only below the plot
 	columnWidth float64     // the width of a column, including the gap to the next column
@@ -160,14 +160,15 @@ const (
 
 // newLegend arranges the names for a plot of the given size. Without names the legend is empty.
 func newLegend(c Chart, m textMeasurer, width, height float64) legend {
-	if !slices.ContainsFunc(c.Series, func(s Series) bool { return s.Name != "" }) {
+	names := c.legendNames()
+	if names == nil {
 		return legend{}
 	}
 
 	l := legend{spacing: c.spacing(), chart: c, columns: 1}
 	widest := 0.0
-	for _, s := range c.Series {
-		name := m.wrap(line{text: s.Name, size: legendSize, color: titleColor()}, width-sampleWidth-l.sampleGap)
+	for _, text := range names {
+		name := m.wrap(line{text: text, size: legendSize, color: titleColor()}, width-sampleWidth-l.sampleGap)
 		for _, part := range name {
 			widest = max(widest, m.width(part))
 		}
@@ -195,6 +196,20 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 		l.columnWidth = min(l.columnWidth, (width+l.columnGap)/float64(l.columns))
 	}
 	return l
+}
+
+// legendNames returns the names of the series, unless none has a name. The entry for the points that are cut short
+// comes last.
+func (c Chart) legendNames() (names []string) {
+	if slices.ContainsFunc(c.Series, func(s Series) bool { return s.Name != "" }) {
+		for _, s := range c.Series {
+			names = append(names, s.Name)
+		}
+	}
+	if c.hasCutShort() {
+		names = append(names, cutShortName)
+	}
+	return names
 }
 
 // divideUp returns a/b, rounded up.
@@ -227,7 +242,11 @@ func (l legend) draw(f *figure, corner point) {
 		row, column := i/l.columns, i%l.columns
 		left := corner.plus(point{float64(column) * l.columnWidth, l.rowTop(row) + l.rowHeight/2})
 		right := left.plus(point{sampleWidth, 0})
-		f.shapes = append(f.shapes, l.sample(i, left, right)...)
+		if l.chart.hasCutShort() && i == len(l.names)-1 {
+			f.shapes = append(f.shapes, ring(left.between(right), "sample"))
+		} else {
+			f.shapes = append(f.shapes, l.sample(i, left, right)...)
+		}
 
 		nameAt := right.plus(point{l.sampleGap, digitHeight / 2 * legendSize})
 		f.lines = append(f.lines, name.placed(nameAt)...)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 func (f *figure) writeSVG(w io.Writer) error {
@@ -224,11 +225,23 @@ func decimal(v float64) string {
 	return text
 }
 
-// escape turns any string into XML character data. Characters that XML does not allow become U+FFFD.
+// escape turns any string into XML character data. Control characters, and others that XML does not allow, become
+// U+FFFD.
 func escape(text string) string {
 	var out strings.Builder
-	if err := xml.EscapeText(&out, []byte(text)); err != nil { // impossible: a Builder never fails
+	if err := xml.EscapeText(&out, []byte(withoutControls(text))); err != nil { // impossible: a Builder never fails
 		panic(err)
 	}
 	return out.String()
+}
+
+// withoutControls replaces control characters other than tabs and line ends with U+FFFD. They would act on a terminal
+// that shows the file.
+func withoutControls(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && !strings.ContainsRune("\t\n\r", r) {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, s)
 }
