@@ -25,6 +25,8 @@ func ofTraces() []badLine {
 		{"ui and a sweep", []string{"simulate", "-n", "100,1000", "--protocol", "flood,rumor", "--ui"},
 			"the sweep has 4 points", "--plot FILE"},
 		{"ui and an aggregation", []string{"simulate", "--protocol", "pushsum", "--ui"}, "no messages", "omit --ui"},
+		{"ui and a sweep of an aggregation", []string{"simulate", "--protocol", "pushsum", "-n", "4,8,16", "--ui"},
+			"no messages", "replace --ui by --plot FILE"},
 		{"ui and a large network", []string{"simulate", "-n", "10,30000", "--ui"}, "at most 20000 nodes",
 			"fewer nodes"},
 		{"compare kind", []string{"compare", "randm"}, `no topology "randm"`, `did you mean "random"?`},

@@ -23,6 +23,8 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/real/peercred"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
 	"gossip/internal/web"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
@@ -133,9 +135,13 @@ func (f *webUIFlags) announce(c *cli, address string) error {
 // webUIQuery returns the URL query with which the web UI shows an experiment. It fails if the web UI could only
 // show an error.
 func webUIQuery(d *experiment.Design) (url.Values, error) {
+	if d.AnyPoint(scenario.Point.Aggregates) || d.AnyPoint(scenario.Point.Learns) {
+		return nil, problem.Usagef("the web UI shows how messages spread, but this run has no messages").
+			WithHint(withoutUIHint(d))
+	}
 	if len(d.Points) > 2 {
 		return nil, problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",
-			text.Thousands(len(d.Points))).WithHint("sweep over at most two values, or replace --ui by --plot FILE")
+			text.Thousands(len(d.Points))).WithHint("sweep over at most two values; or " + withoutUIHint(d))
 	}
 	for _, p := range d.Points {
 		if err := recording.CheckSize(p.Setup.Topology.N); err != nil {
@@ -145,9 +151,17 @@ func webUIQuery(d *experiment.Design) (url.Values, error) {
 
 	query := d.PageSettings()
 	if err := form.Check(query); err != nil {
-		return nil, problem.Usagef("%v", err).WithHint("omit --ui, or replace it by --plot FILE")
+		return nil, problem.Usagef("%v", err).WithHint(withoutUIHint(d))
 	}
 	return query, nil
+}
+
+// withoutUIHint says how to see an experiment that the web UI cannot show. It suggests --plot only if that works.
+func withoutUIHint(d *experiment.Design) string {
+	if _, err := report.ChooseFigure(d); err != nil {
+		return "omit --ui to print the results as a table"
+	}
+	return "replace --ui by --plot FILE"
 }
 
 func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -16,15 +17,6 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// The values of --chart.
-const (
-	SweepChart    = "sweep"
-	CoverageChart = "cdf"
-	TimelineChart = "timeline"
-)
-
-const maxCurves = 24
-
 // Figure says what a chart shows.
 type Figure struct {
 	OmitsBands bool // the confidence intervals are not drawn
@@ -34,91 +26,6 @@ type Figure struct {
 	names  map[string]string // maps the default name of each curve to the name that the user gave it
 
 	isTimeline bool
-}
-
-// ChooseFigure chooses what the figure shows, and makes the runs record what the figure needs. Unless --chart says
-// otherwise, it takes the first of these that applies:
-//
-//   - the timeline of a failure detector, see prefersTimeline
-//   - the test error by cycle, see prefersLearningCurves
-//   - a metric against the first swept setting that is a number
-//   - the coverage over time
-func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
-	chart := d.Scenario.Chart
-	if err := checkChartFlag(d); err != nil {
-		return f, err
-	}
-
-	if chart == TimelineChart || (chart == "" && prefersTimeline(d)) {
-		// Record the coverage curve beside the timeline, because a merge of shards may ask for either chart.
-		for _, p := range d.Points {
-			p.Setup.Timeline = true
-			p.Setup.Curve = p.Publishes()
-		}
-		return Figure{isTimeline: true}, checkTimeline(d)
-	}
-	if chart == "" && prefersLearningCurves(d) {
-		learningCurves := Figure{} // if the protocols learn, a figure without an x setting shows the error by cycle
-		return learningCurves, nil
-	}
-
-	// The first numeric setting goes on the x axis, unless --chart asks for the coverage over time. Each combination of
-	// the other settings gets a curve.
-	curves := 1
-	for _, axis := range d.Swept {
-		if f.x == "" && axis.IsNumeric() && chart != CoverageChart {
-			f.x = axis.Name
-			continue
-		}
-		curves *= len(axis.Values)
-	}
-
-	if curves > maxCurves {
-		return f, problem.Usagef("the plot would have %d curves; the maximum is %d",
-			curves, maxCurves).WithHint("sweep over fewer values, or omit --plot")
-	}
-	if f.x == "" {
-		return f, prepareCoverageChart(d)
-	}
-
-	switch {
-	case d.Scenario.Metric != "":
-		f.metric = scenario.MetricNamed(d.Scenario.Metric)
-	case len(d.Scenario.Metrics) > 0:
-		f.metric = d.Scenario.Metrics[0]
-	}
-	return f, nil
-}
-
-// checkChartFlag refuses a --chart that does not fit --metric or the sweep.
-func checkChartFlag(d *experiment.Design) error {
-	switch chart := d.Scenario.Chart; {
-	case chart == CoverageChart && d.Scenario.Metric != "":
-		return problem.Usagef("--metric does not apply to --chart %s", chart).
-			WithHint("omit --metric, or plot it with --chart " + SweepChart)
-	case chart == SweepChart && !sweepsNumber(d):
-		return problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
-			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")
-	}
-	return nil
-}
-
-// sweepsNumber reports whether some swept setting is a number.
-func sweepsNumber(d *experiment.Design) bool {
-	return slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)
-}
-
-// prefersLearningCurves reports whether the test error by cycle is the default figure. That requires that all protocols
-// learn, that --metric is not given, and that the curves are not too many. If --metrics begins with a metric that is
-// not about learning, and a number is swept, that metric is plotted instead.
-func prefersLearningCurves(d *experiment.Design) bool {
-	s := d.Scenario
-	if !d.AllLearn() || s.Metric != "" || len(d.Points) > maxCurves {
-		return false
-	}
-	namesOtherMetric := len(s.Metrics) > 0 && !s.Metrics[0].HasNeed(settings.Learning)
-	plotsOtherMetric := namesOtherMetric && sweepsNumber(d)
-	return !plotsOtherMetric
 }
 
 // NameCurves replaces the names in the legend, in their order. A single string may list all names, separated by commas.
@@ -193,13 +100,42 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 	case isOverTime && r.design.AllLearn() && r.Made > 0:
 		return r.learningChart(f), nil
 	case isOverTime && !r.hasMetric("coverage"):
-		return render.Chart{}, errors.New("no run accepted a message")
+		return render.Chart{}, r.noValueError("coverage")
 	case isOverTime:
 		return r.coverageChart(f), nil
 	case !r.hasMetric(f.metric.Name):
-		return render.Chart{}, fmt.Errorf("no run has a value for %s", f.metric.Name)
+		return render.Chart{}, r.noValueError(f.metric.Name)
 	default:
 		return r.metricChart(f), nil
+	}
+}
+
+// noValueError says why no run has a value of a metric, if the reason is known.
+func (r *Report) noValueError(metric string) error {
+	isOfMessages := scenario.MetricNamed(metric).HasNeed(settings.Spreading) && r.hasMetric("accepted")
+	hasAccepted := r.anyStat("accepted", func(s *Stat) bool { return s.Max > 0 })
+	countsNoNode := isOfMessages && !r.hasMetric("coverage")
+	among := r.design.Scenario.Text("among")
+
+	noValue := "no run has a value for " + metric
+	switch {
+	case isOfMessages && !hasAccepted:
+		return errors.New("no run accepted a message")
+	case countsNoNode && among != "":
+		return fmt.Errorf("%s, because --among %q selects only nodes that do not count: crashed or Byzantine ones, "+
+			"or those that do not subscribe", noValue, among)
+	case countsNoNode:
+		return fmt.Errorf("%s, because no %s are live at the end", noValue, cmp.Or(countedNodes(r.design), "nodes"))
+	case slices.ContainsFunc(r.Points, func(p Summary) bool { return r.isCutShort(p, metric) }):
+		return fmt.Errorf("%s within the time limit of --until", noValue)
+	}
+	return errors.New(noValue)
+}
+
+// markIfCutShort marks the last point of a curve if it has a value, and the time limit has cut that value short.
+func (r *Report) markIfCutShort(curve *render.Series, p Summary, metric string) {
+	if p.Metrics[metric] != nil && r.isCutShort(p, metric) {
+		curve.CutShort = append(curve.CutShort, len(curve.X)-1)
 	}
 }
 

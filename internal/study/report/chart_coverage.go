@@ -15,26 +15,16 @@ import (
 
 // prepareCoverageChart checks that the coverage over time can be plotted, and makes all runs record it.
 func prepareCoverageChart(d *experiment.Design) error {
-	if d.Scenario.Metric != "" {
-		shown := "coverage over time"
-		if d.AllLearn() {
-			shown = "the test error by cycle"
-		}
-		return problem.Usagef("--metric needs a sweep over a numeric value; without one, the plot shows %s", shown).
-			WithHint("omit --metric, or sweep over a number: -n 100,1000,10000")
-	}
-
-	sweepHint := "sweep over a number to plot another metric against it: -n 100,1000"
-	if sweepsNumber(d) {
-		sweepHint = "omit --chart to plot another metric"
-	}
 	if slices.ContainsFunc(d.Points, scenario.Point.Aggregates) {
 		return problem.Usagef("cannot plot coverage over time: aggregation protocols spread no messages").
-			WithHint(sweepHint)
+			WithHint(sweepHint(d))
 	}
 	if d.AllLearn() {
-		return problem.Usagef("cannot plot delivery times: protocols that learn spread no messages").
-			WithHint("omit --chart to plot the test error")
+		hint := "omit --chart to plot the test error"
+		if !prefersLearningCurves(d) {
+			hint = sweepHint(d)
+		}
+		return problem.Usagef("cannot plot delivery times: protocols that learn spread no messages").WithHint(hint)
 	}
 	if d.AnyPoint(scenario.Point.Learns) {
 		return problem.Usagef("cannot plot coverage and test errors together").
@@ -42,11 +32,17 @@ func prepareCoverageChart(d *experiment.Design) error {
 	}
 	if !d.AnyPoint(scenario.Point.Publishes) {
 		return problem.Usagef("cannot plot coverage over time: the runs have no messages").
-			WithHint(sweepHint + "; or add --messages 1")
+			WithHint(sweepHint(d))
 	}
 
 	for _, p := range d.Points {
-		p.Setup.Curve = true
+		p.Setup.Curve = true // even if this figure is refused below, because a merge of shards may ask for it
+	}
+
+	s := d.Scenario
+	isChosen := s.Chart == CoverageChart && s.Metric == "" // --metrics then applies only to the table
+	if !isChosen && !coverageOverTime.showsAskedMetric(s) {
+		return coverageOverTime.otherMetricError(d)
 	}
 	return nil
 }
@@ -95,12 +91,15 @@ func (r *Report) coverageChart(f Figure) render.Chart {
 		for i, t := range times {
 			addMean(&s, t, &means[i], true)
 		}
+		r.markIfCutShort(&s, p, m.Name)
 		c.Series = append(c.Series, s)
 		end = max(end, times[len(times)-1])
 	}
 
 	for i := range c.Series {
-		extendCurve(&c.Series[i], end) // the coverage does not change after a run has ended
+		if c.Series[i].CutShort == nil {
+			extendCurve(&c.Series[i], end) // the coverage does not change after a run has come to its end
+		}
 	}
 	r.finishCurves(&c, f, m)
 	return c

@@ -64,6 +64,7 @@ func (r *Report) metricCurves(f Figure) (curves []render.Series) {
 			curves = append(curves, curve)
 		}
 		addMean(&curves[k], p.Values[x].Number, p.Metrics[m.Name], m.Unit == "fraction")
+		r.markIfCutShort(&curves[k], p, m.Name)
 	}
 	return curves
 }

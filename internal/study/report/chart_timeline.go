@@ -48,9 +48,10 @@ func checkTimeline(d *experiment.Design) error {
 			WithHint("use gossip simulate")
 	case len(d.Points) > maxPanels:
 		return problem.Usagef("the timeline would have %d panels; the maximum is %d", len(d.Points), maxPanels).
-			WithHint("sweep over fewer values, or omit --chart to plot a metric")
+			WithHint("sweep over fewer values; or " + sweepHint(d))
 	case d.Scenario.Metric != "":
-		return problem.Usagef("--metric does not apply to --chart timeline").WithHint("omit one of the two flags")
+		return problem.Usagef("--metric does not apply to --chart timeline").
+			WithHint("omit --metric; or " + sweepHint(d))
 	}
 	return nil
 }

@@ -100,9 +100,9 @@ func hasBar(s render.Series) bool {
 	return false
 }
 
-// hasInterval reports whether point k of a curve has a confidence interval. k may be out of range.
+// hasInterval reports whether point k of a curve is drawn with a confidence interval. k may be out of range.
 func hasInterval(s render.Series, k int) bool {
-	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k])
+	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k]) && !s.IsCutShort(k)
 }
 
 // partialRuns says how many runs per point have the metric, as in "9 to 10 of 10". It returns "" if all runs have it.
