@@ -65,6 +65,9 @@ func (o *simulateOptions) saveFigure(c *cli, r *report.Report) error {
 	if err != nil {
 		return err
 	}
+	if o.figure.Note != "" {
+		c.note("warning: %s", o.figure.Note)
+	}
 	return o.savePlot(c, chart)
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -27,14 +28,14 @@ func reachedOnlyMetrics() []string { return []string{"t_avg", "t_urgent", "t_ord
 // allCaveats lists the caveats, the most important first.
 func (r *Report) allCaveats() []caveat {
 	return []caveat{{
-		text:    "the time limit cut runs short, which affects METRICS",
-		hint:    "raise --until",
-		applies: r.isCutShort,
-	}, {
-		text:    "the estimates are wrong because mass was lost or added",
+		text:    "mass was lost or added, which makes the estimates wrong",
 		hint:    "see mass_error",
 		metrics: []string{"relative_error"},
-		applies: func(p Summary, _ string) bool { return p.hasMassError() },
+		applies: func(p Summary, _ string) bool { return p.hasMassError() && p.missesTolerance() },
+	}, {
+		text:    "the time limit cut short METRICS",
+		hint:    "raise --until",
+		applies: r.isCutShort,
 	}, {
 		text:    missedNodesText,
 		metrics: reachedOnlyMetrics(),
@@ -103,6 +104,9 @@ func (s *Summary) hasMassError() bool {
 	massError := s.Metrics["mass_error"]
 	return massError != nil && massError.Max > rounding
 }
+
+// missesTolerance reports whether the estimates of some run did not converge to the true value.
+func (s *Summary) missesTolerance() bool { return s.Ends[trace.Converged] < len(s.Runs) }
 
 // missesNodes reports whether the messages missed many nodes in some run.
 func (s *Summary) missesNodes() bool {

@@ -1,8 +1,6 @@
 package report
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -14,12 +12,13 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
-	"gossip/internal/study/scenario"
 )
 
 // Figure says what a chart shows.
 type Figure struct {
 	OmitsBands bool // the confidence intervals are not drawn
+
+	Note string // says that the figure shows none of --metrics; "" if it shows one
 
 	x      string            // the setting on the x axis; "" if that axis shows time or cycles
 	metric sim.Metric        // the metric on the y axis; if it is zero, Report.plottedMetric chooses one
@@ -110,26 +109,15 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 	}
 }
 
-// noValueError says why no run has a value of a metric, if the reason is known.
+// noValueError says why no run has a value of a metric.
 func (r *Report) noValueError(metric string) error {
-	isOfMessages := scenario.MetricNamed(metric).HasNeed(settings.Spreading) && r.hasMetric("accepted")
-	hasAccepted := r.anyStat("accepted", func(s *Stat) bool { return s.Max > 0 })
-	countsNoNode := isOfMessages && !r.hasMetric("coverage")
-	among := r.design.Scenario.Text("among")
-
-	noValue := "no run has a value for " + metric
-	switch {
-	case isOfMessages && !hasAccepted:
-		return errors.New("no run accepted a message")
-	case countsNoNode && among != "":
-		return fmt.Errorf("%s, because --among %q selects only nodes that do not count: crashed or Byzantine ones, "+
-			"or those that do not subscribe", noValue, among)
-	case countsNoNode:
-		return fmt.Errorf("%s, because no %s are live at the end", noValue, cmp.Or(countedNodes(r.design), "nodes"))
-	case slices.ContainsFunc(r.Points, func(p Summary) bool { return r.isCutShort(p, metric) }):
-		return fmt.Errorf("%s within the time limit of --until", noValue)
+	var reasons []string
+	for _, p := range r.Points {
+		if g, hasGap := r.gapOf(p, metric); hasGap && !slices.Contains(reasons, g.reason) {
+			reasons = append(reasons, g.reason)
+		}
 	}
-	return errors.New(noValue)
+	return fmt.Errorf("no run has a value for %s: %s", metric, strings.Join(reasons, "; "))
 }
 
 // markIfCutShort marks the last point of a curve if it has a value, and the time limit has cut that value short.

@@ -6,13 +6,15 @@ import (
 	"strings"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/settings"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
-// This file chooses the figure. A figure shows a metric that the user has asked for, or it is refused.
+// This file chooses the figure. A figure shows the metric of --metric, or it is refused. If it shows none of
+// --metrics, which mainly chooses the columns of the table, it has a note.
 
 // The values of --chart.
 const (
@@ -43,16 +45,11 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 			p.Setup.Timeline = true
 			p.Setup.Curve = p.Publishes()
 		}
-		if s.Chart == TimelineChart || membersOverTime.showsAskedMetric(s) {
-			return Figure{isTimeline: true}, checkTimeline(d)
-		}
-		if !coverageOverTime.showsAskedMetric(s) {
-			return f, membersOverTime.otherMetricError(d)
-		}
+		return Figure{isTimeline: true, Note: membersOverTime.otherMetricNote(d)}, checkTimeline(d)
 	}
 	if s.Chart == "" && prefersLearningCurves(d) {
-		learningCurves := Figure{} // if the protocols learn, a figure without an x setting shows the error by cycle
-		return learningCurves, nil
+		// If the protocols learn, a figure without an x setting shows the error by cycle.
+		return Figure{Note: errorByCycle.otherMetricNote(d)}, errorByCycle.checkMetric(d)
 	}
 	return chooseCurves(d)
 }
@@ -74,10 +71,8 @@ func chooseCurves(d *experiment.Design) (f Figure, _ error) {
 		return f, problem.Usagef("the plot would have %d curves; the maximum is %d",
 			curves, maxCurves).WithHint("sweep over fewer values, or omit --plot")
 	}
-	if f.x == "" && s.Chart == "" && d.AllLearn() {
-		return f, errorByCycle.otherMetricError(d)
-	}
 	if f.x == "" {
+		f.Note = coverageOverTime.otherMetricNote(d)
 		return f, prepareCoverageChart(d)
 	}
 
@@ -86,8 +81,8 @@ func chooseCurves(d *experiment.Design) (f Figure, _ error) {
 }
 
 // prefersLearningCurves reports whether the test error by cycle is the default figure. That requires that all protocols
-// learn, that the curves are not too many, and that the user has asked for no other metric. If a number is swept,
-// --metric asks for a sweep, whichever metric it names.
+// learn, and that the curves are not too many. If a number is swept, --metric asks for a sweep, whichever metric it
+// names, and so does --metrics if it begins with another metric.
 func prefersLearningCurves(d *experiment.Design) bool {
 	s := d.Scenario
 	if !d.AllLearn() || len(d.Points) > maxCurves {
@@ -95,7 +90,7 @@ func prefersLearningCurves(d *experiment.Design) bool {
 	}
 
 	if !sweepsNumber(d) {
-		return errorByCycle.showsAskedMetric(s)
+		return true
 	}
 	return s.Metric == "" && (s.Metrics == nil || s.Metrics[0].Name == errorByCycle.metric)
 }
@@ -113,44 +108,47 @@ func firstAskedMetric(s *scenario.Scenario) sim.Metric {
 
 // A timeChart is a chart that has the time or the cycles on its x axis, and so needs no numeric sweep.
 type timeChart struct {
-	subject string                // what the chart shows, for errors
-	flag    string                // how the user asks for the chart
+	subject string                // what the chart shows, for messages
 	metric  string                // the metric on its y axis; "" if it has none
 	reveals func(sim.Metric) bool // whether another metric can be read from the chart
 }
 
 var (
-	coverageOverTime = timeChart{"coverage over time", "--metric coverage", "coverage", func(m sim.Metric) bool {
-		return isDeliveryTime(m.Name)
+	coverageOverTime = timeChart{"coverage over time", "coverage", func(m sim.Metric) bool {
+		return m.Unit == "time" && m.HasNeed(settings.Spreading)
 	}}
-	errorByCycle = timeChart{"the test error by cycle", "--metric test_error", "test_error", func(m sim.Metric) bool {
+	errorByCycle = timeChart{"the test error by cycle", "test_error", func(m sim.Metric) bool {
 		return m.Name == "test_error_10"
 	}}
-	membersOverTime = timeChart{"suspected and dead members", "--chart timeline", "", func(m sim.Metric) bool {
+	membersOverTime = timeChart{"suspected and dead members", "", func(m sim.Metric) bool {
 		return strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
 	}}
 )
 
-// showsAskedMetric reports whether the chart has the metric of --metric on its y axis, or else shows one of --metrics.
-// It is true if neither flag is given.
-func (c timeChart) showsAskedMetric(s *scenario.Scenario) bool {
-	if s.Metric != "" {
-		return s.Metric == c.metric
-	}
-	isShown := func(m sim.Metric) bool { return m.Name == c.metric || c.reveals(m) }
-	return s.Metrics == nil || slices.ContainsFunc(s.Metrics, isShown)
-}
-
-// otherMetricError refuses the chart, because it does not show the metric that the user has asked for.
-func (c timeChart) otherMetricError(d *experiment.Design) error {
+// checkMetric refuses the chart if --metric names another metric than the one on its y axis.
+func (c timeChart) checkMetric(d *experiment.Design) error {
 	s := d.Scenario
-	metric := firstAskedMetric(s).Name
-	hint := sweepHint(d) + "; or plot " + c.subject + " with " + c.flag
+	if s.Metric == "" || s.Metric == c.metric {
+		return nil
+	}
+
+	hint := sweepHint(d) + "; or omit --metric"
 	if s.Chart != "" {
-		return problem.Usagef("--chart %s shows %s, and not %s", s.Chart, c.subject, metric).WithHint(hint)
+		return problem.Usagef("--chart %s shows %s, and not %s", s.Chart, c.subject, s.Metric).WithHint(hint)
 	}
 	return problem.Usagef("a plot of %s needs a sweep over a numeric value; without one, the plot shows %s",
-		metric, c.subject).WithHint(hint)
+		s.Metric, c.subject).WithHint(hint)
+}
+
+// otherMetricNote returns a note if the chart is the default, and shows none of --metrics. Otherwise it returns "".
+func (c timeChart) otherMetricNote(d *experiment.Design) string {
+	s := d.Scenario
+	isShown := func(m sim.Metric) bool { return m.Name == c.metric || c.reveals(m) }
+	isChosen := s.Chart != "" || s.Metric != ""
+	if isChosen || s.Metrics == nil || slices.ContainsFunc(s.Metrics, isShown) {
+		return ""
+	}
+	return fmt.Sprintf("the plot shows %s; to plot %s, %s", c.subject, s.Metrics[0].Name, sweepHint(d))
 }
 
 // sweepsNumber reports whether some swept setting is a number.

@@ -43,7 +43,7 @@ func TestAPlotShowsAMetricThatWasAskedFor(t *testing.T) {
 		"--metrics residue --metric coverage":         "time coverage",
 		"--metrics residue -n 5,10":                   "num_nodes residue",
 		swim + "--metrics false_positives,coverage":   "time members",
-		swim + "--metrics coverage":                   "time coverage",
+		swim + "--metric coverage":                    "time coverage",
 		swim + "--metrics residue --chart timeline":   "time members",
 		learning + "--metric test_error":              "cycle test_error",
 		learning + "--metrics messages,test_error":    "cycle test_error",
@@ -56,26 +56,36 @@ func TestAPlotShowsAMetricThatWasAskedFor(t *testing.T) {
 	}
 }
 
+func TestAPlotOfAnotherMetricSaysSo(t *testing.T) {
+	const hint = ", sweep over a number, like -n 20,40"
+	for flags, want := range map[string]string{
+		"--metrics residue":                      "the plot shows coverage over time; to plot residue" + hint,
+		"--protocol learning --metrics messages": "the plot shows the test error by cycle; to plot messages" + hint,
+		"--membership swim --loss 1% --metrics coverage": "the plot shows suspected and dead members; " +
+			"to plot coverage" + hint,
+		"--metrics residue,t_last":      "",
+		"--metrics residue --chart cdf": "",
+		"--metrics residue -n 20,40":    "",
+	} {
+		assert.Equal(t, want, figureOf(t, plotDesignOf(t, flags)).Note, flags)
+	}
+}
+
 func TestTheHintsOfRefusedPlotsWork(t *testing.T) {
 	const sweep, omitAndSweep = "sweep over a number, like -n 20,40", "omit --chart, and sweep over a number"
 	const swim = "--membership swim --loss 1% "
 	for _, c := range []struct{ refused, hint, followed string }{
-		{"--metrics residue", sweep, "--metrics residue -n 20,40"},
-		{"--metrics residue", "with --metric coverage", "--metrics residue --metric coverage"},
 		{"--metric t_90", sweep, "--metric t_90 -n 20,40"},
-		{"--protocol learning --metrics messages --chart cdf", omitAndSweep,
-			"--protocol learning --metrics messages -n 20,40"},
+		{"--protocol learning --chart cdf", "omit --chart to plot the test error", "--protocol learning"},
 		{"--metric ldh --chart cdf", omitAndSweep, "--metric ldh -n 20,40"},
 		{"--metric ldh --chart cdf -n 5,9", "omit --chart to plot", "--metric ldh -n 5,9"},
-		{"--metric ldh --chart cdf", "with --metric coverage", "--metric coverage --chart cdf"},
+		{"--metric ldh --chart cdf", "omit --metric", "--chart cdf"},
 		{"--protocol pushsum", sweep, "--protocol pushsum -n 20,40"},
 		{"--protocol pushsum --metric rounds", sweep, "--protocol pushsum --metric rounds -n 20,40"},
 		{"--protocol pushsum --chart sweep", sweep, "--protocol pushsum --chart sweep -n 20,40"},
 		{"--protocol pushsum --chart cdf", omitAndSweep, "--protocol pushsum -n 20,40"},
 		{"--messages 0 --chart cdf", omitAndSweep, "--messages 0 -n 20,40"},
-		{"--protocol learning --metrics messages", "with --metric test_error",
-			"--protocol learning --metrics messages --metric test_error"},
-		{swim + "--metrics member_load", "with --chart timeline", swim + "--metrics member_load --chart timeline"},
+		{"--protocol learning --metric messages", sweep, "--protocol learning --metric messages -n 20,40"},
 		{swim + "--metric ldh --chart timeline", omitAndSweep, swim + "--metric ldh -n 20,40"},
 	} {
 		_, err := ChooseFigure(plotDesignOf(t, c.refused))
@@ -89,11 +99,11 @@ func TestTheHintsOfRefusedPlotsWork(t *testing.T) {
 
 func TestAnEmptyPlotSaysWhy(t *testing.T) {
 	for _, c := range []struct{ flags, fault, reason string }{
-		{"--among affected", "drop 3", `--among "affected" selects only nodes that do not count`},
-		{"--among affected -n 5,10", "crash 3", `--among "affected" selects only nodes that do not count`},
-		{"--from 2", "crash 2 at 0s", "no run accepted a message"},
-		{"-n 3", "crash 1,2 at 1s; drop 3", "no honest nodes are live at the end"},
-		{"-n 5,10 --until 1ms --metric t_100", "", "t_100 within the time limit"},
+		{"--among affected", "drop 3", "--among selects only nodes that are down, Byzantine"},
+		{"--among affected -n 5,10", "crash 3", "--among selects only nodes that are down, Byzantine"},
+		{"--from 2", "crash 2 at 0s", "no run has a value for coverage: the origin, node 2, was down"},
+		{"-n 3", "crash 1,2 at 1s; drop 3", "all nodes are down, Byzantine or not subscribed"},
+		{"-n 5,10 --until 1ms --metric t_100", "", "t_100: the time limit ended the run first"},
 	} {
 		_, err := chartOf(t, c.flags, strings.Split(c.fault, "; ")...)
 		assert.ErrorContains(t, err, c.reason, c.flags)

@@ -38,13 +38,7 @@ func prepareCoverageChart(d *experiment.Design) error {
 	for _, p := range d.Points {
 		p.Setup.Curve = true // even if this figure is refused below, because a merge of shards may ask for it
 	}
-
-	s := d.Scenario
-	isChosen := s.Chart == CoverageChart && s.Metric == "" // --metrics then applies only to the table
-	if !isChosen && !coverageOverTime.showsAskedMetric(s) {
-		return coverageOverTime.otherMetricError(d)
-	}
-	return nil
+	return coverageOverTime.checkMetric(d)
 }
 
 // lacksCurves reports whether some point has a coverage, although none of its runs has recorded the coverage over time.

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -96,9 +97,11 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return "a real node that is down or paused cannot report its packets"
 	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
 		return r.whyNoCoverage(p, run)
+	case run.End == trace.Expired && r.isCutShort(p, m.Name):
+		return "the time limit ended the run first; raise --until"
 	}
 
-	if reason := ownReason(m.Name); reason != "" {
+	if reason := ownReason(run, m.Name); reason != "" {
 		return reason
 	}
 	if isReal {
@@ -108,7 +111,7 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 }
 
 // ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
-func ownReason(metric string) string {
+func ownReason(run experiment.Run, metric string) string {
 	switch metric {
 	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
 		return notSpreadReason
@@ -131,7 +134,10 @@ func ownReason(metric string) string {
 	case "test_error_10":
 		return "the run had fewer than 10 cycles"
 	case "variance_factor":
-		return "the estimates did not differ for a whole round"
+		if rounds, _ := run.Value("rounds"); rounds == 0 {
+			return "the run ended before its first round"
+		}
+		return "the initial estimates have no variance"
 	}
 	return ""
 }

@@ -96,6 +96,16 @@ func TestAMissingValueHasItsReason(t *testing.T) {
 	assert.Contains(t, printed(t, reportOf(t, d)), "note: no value for t_agree: the nodes never reached the same state")
 }
 
+func TestLostMassIsNamedAsTheCause(t *testing.T) {
+	const note = "note: mass was lost or added, which makes the estimates wrong; see mass_error"
+	const flags = "full -n 100 --protocol pushsum --param weight=one --values 1 --synchronous"
+	lossy := printed(t, reportOf(t, designOf(t, flags+" --loss 10%")))
+	assert.Contains(t, lossy, note)
+	assert.Regexp(t, `(?m)^mass_error +0\.9`, lossy)
+
+	assert.NotContains(t, printed(t, reportOf(t, designOf(t, flags))), "mass")
+}
+
 func TestTheOriginIsNamed(t *testing.T) {
 	for flags, want := range map[string]string{
 		"circular":           "origin node 1 runs",

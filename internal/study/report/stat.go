@@ -146,7 +146,7 @@ func endMeaning(end trace.End) string {
 		trace.Quiet:     "nothing left to spread",
 		trace.Covered:   "all live nodes reached",
 		trace.Converged: "estimates within the tolerance",
-		trace.Settled:   "estimates stopped changing",
+		trace.Settled:   "estimates stable, but not within the tolerance",
 		trace.Stuck:     "remaining nodes unreachable",
 		trace.Expired:   "time limit reached",
 	}[end]
