@@ -21,6 +21,9 @@ type faults struct {
 	log        []*linkBreak // all breaks so far, in order
 	active     []*linkBreak // the partitions, cuts and pauses that have not ended
 
+	// together holds the changes that wait for the next change of the timeline, to be made with it; see apply.
+	together []*fault.Change
+
 	dead      []bool    // whether each node is dead; nil in a run without faults
 	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
 	waiting   []func()  // each function passes an event to a paused node; see retryWaiting
@@ -143,52 +146,6 @@ func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 	return b
 }
 
-// apply makes the next change of the timeline.
-func (f *faults) apply(c *fault.Change) {
-	f.applied++
-
-	// The links that a partition separates must be listed before ApplyTo, after which they count as down.
-	var separated []linkEnd
-	if c.Kind == fault.Split {
-		b := f.breakLinks(c)
-		separated = f.workingLinks(b)
-		f.active = append(f.active, b)
-	}
-
-	faster := c.ApplyTo(&f.sim.links.Model)
-	if faster != nil {
-		f.sim.shortenDelays(faster)
-	}
-
-	switch c.Kind {
-	case fault.Down:
-		f.crash(c)
-	case fault.Up:
-		f.restart(c)
-	case fault.Split:
-		f.notify(gossip.LinkDown, separated)
-	case fault.SplitEnd:
-		ended := f.end(c)
-		f.notify(gossip.LinkUp, f.linksToRestore(ended))
-	case fault.Cut, fault.Pause:
-		b := f.breakLinks(c)
-		f.active = append(f.active, b)
-	case fault.CutEnd:
-		f.end(c)
-		f.resetLinks(c)
-	case fault.Reset:
-		f.resetLinks(c)
-	case fault.Resume:
-		f.end(c)
-	case fault.Drop, fault.Corrupt, fault.Lie, fault.ConductEnd:
-		f.sim.updateConducts(c)
-	}
-
-	f.sim.uplinks.followPauses()
-	f.retryWaiting()
-	f.sim.tally.recount()
-}
-
 // retryWaiting passes the waiting events to their nodes. An event whose node is still paused waits again.
 func (f *faults) retryWaiting() {
 	waited := f.waiting
@@ -218,7 +175,7 @@ func (f *faults) crash(c *fault.Change) {
 	}
 
 	b := f.breakLinks(c)
-	links := f.workingLinks(b) // list them while the nodes are not yet dead
+	links := f.workingLinks(linkBreaks{b}) // list them while the nodes are not yet dead
 	for _, id := range c.Nodes {
 		f.dead[id-1] = true
 	}
@@ -252,7 +209,7 @@ func (f *faults) restart(c *fault.Change) {
 		f.sim.step(i, gossip.Event{Kind: gossip.Start})
 		f.notify(gossip.LinkDown, f.downLinks(i))
 	}
-	f.notify(gossip.LinkUp, f.linksToRestore(b))
+	f.notify(gossip.LinkUp, f.linksToRestore(linkBreaks{b}))
 }
 
 // downLinks lists the links that a restarted node with static peers cannot open. The node must be told of them,
@@ -280,15 +237,14 @@ func (f *faults) end(c *fault.Change) *linkBreak {
 	return b
 }
 
-// resetLinks breaks links and restores them at once.
-func (f *faults) resetLinks(c *fault.Change) {
-	b := f.breakLinks(c)
+// resetLinks tells the nodes that links have broken, and restores the links at once.
+func (f *faults) resetLinks(b linkBreaks) {
 	f.notify(gossip.LinkDown, f.workingLinks(b))
 	f.notify(gossip.LinkUp, f.linksToRestore(b))
 }
 
 // workingLinks lists both ends of the links that are up and that b breaks in at least one direction.
-func (f *faults) workingLinks(b *linkBreak) (up []linkEnd) {
+func (f *faults) workingLinks(b linkBreaks) (up []linkEnd) {
 	if !f.standingLinks {
 		return nil
 	}
@@ -314,7 +270,7 @@ func (f *faults) workingLinks(b *linkBreak) (up []linkEnd) {
 
 // linksToRestore lists both ends of the links that come up when a break ends. Without standing links, each
 // node that was cut off connects to one random node on the other side, which is enough to reconcile their messages.
-func (f *faults) linksToRestore(b *linkBreak) []linkEnd {
+func (f *faults) linksToRestore(b linkBreaks) []linkEnd {
 	if f.sim.members.on {
 		return nil // nodes with a membership must find each other themselves
 	}
@@ -339,7 +295,7 @@ func (f *faults) linksToRestore(b *linkBreak) []linkEnd {
 	return links
 }
 
-// names reports whether the change that made the break lists a node. For a cut, only the nodes before the arrow count.
+// names reports whether the change that made the break lists a node; see link.Set.Names.
 func (b *linkBreak) names(i uint32) bool { return b.links.Names(int(i)) }
 
 // linkDown reports whether a link is down. A cut does not bring a link down, because no node notices a cut.

@@ -76,7 +76,7 @@ func (s *simulation) reportFailedLinks() {
 
 // linksOfMembers does the work of workingLinks if the nodes have a membership. The links of a node then lead to its
 // current peers instead of its neighbors in the graph.
-func (f *faults) linksOfMembers(b *linkBreak) (up []linkEnd) {
+func (f *faults) linksOfMembers(b linkBreaks) (up []linkEnd) {
 	for i := range uint32(f.sim.n) {
 		peers := f.sim.nodes[i].Peers()
 		for k := range peers.Len() {

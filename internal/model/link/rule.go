@@ -118,9 +118,11 @@ func (s *Set) Has(from, to int) bool {
 	return s.nodes.has(from) || s.nodes.has(to)
 }
 
-// Names reports whether a node, given by its index, was listed when the set was made. For Directed and Mutual, only the
-// first list counts.
-func (s *Set) Names(node int) bool { return s.nodes.has(node) }
+// Names reports whether a node, given by its index, was listed when the set was made. For Directed, only the first
+// list counts.
+func (s *Set) Names(node int) bool {
+	return s.nodes.has(node) || (s.shape == mutual && s.others.has(node))
+}
 
 // Group returns the number of a node's group, counted from 1, or 0 if the node is in no group.
 func (s *Set) Group(node int) int {
