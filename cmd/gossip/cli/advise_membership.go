@@ -18,6 +18,7 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/real/proc"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -177,6 +178,7 @@ func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tunin
 
 	c.setGCPercent(experiment.GCSmallRuns)
 	o.Progress = adviceProgress(c)
+	o.Memory = proc.LimitHeap()
 	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // reading an input from a pipe may block
 		return tuning.Run(ctx, q, o)
 	})

@@ -12,6 +12,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
+	"gossip/internal/real/proc"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/reproduce"
 )
@@ -34,6 +35,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			opts.Seed = seed.Value
+			opts.Memory = proc.LimitHeap()
 			if err := readSpambase(&opts, dataPath, args); err != nil {
 				return err
 			}

@@ -1,8 +1,10 @@
 package reproduce
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -19,7 +21,8 @@ type Options struct {
 	Runs    int    // the number of runs of each point; 0 means the number that the table specifies
 	Seed    uint64 // the seed from which experiment.RunSeed derives the seed of each run
 	Quick   bool   // use smaller networks and fewer runs, for tests
-	Workers int    // the number of concurrent runs; 0 means one for each processor
+	Workers int    // the number of concurrent runs; 0 means as many as the processors and Memory allow
+	Memory  int64  // the bytes that the runs may use; 0 means no limit
 
 	Spambase *Spambase // the Spambase data; if nil, the tables omit the results that need it
 }
@@ -149,7 +152,7 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 	}
 
 	for _, s := range t.series {
-		results, err := s.run(ctx, t.options.Workers, func(doneInSeries, _ int, running float64) {
+		results, err := s.run(ctx, t.options, func(doneInSeries, _ int, running float64) {
 			if progress != nil {
 				progress(done+doneInSeries, total, running)
 			}
@@ -200,7 +203,7 @@ func (s *series) rows(p point, runs []experiment.Run) ([]Row, error) {
 }
 
 // run makes the runs of all points of a series.
-func (s *series) run(ctx context.Context, workers int, progress experiment.Progress) (*report.Report, error) {
+func (s *series) run(ctx context.Context, o Options, progress experiment.Progress) (*report.Report, error) {
 	design, err := experiment.ParseDesign(shellWords(s.args)...)
 	if err != nil {
 		return nil, err
@@ -216,7 +219,10 @@ func (s *series) run(ctx context.Context, workers int, progress experiment.Progr
 	}
 	design.Points = points
 
-	design.Workers = workers
+	if err := design.Fit(cmp.Or(o.Memory, math.MaxInt64)); err != nil {
+		return nil, problem.WithHint(err, "--quick uses smaller networks")
+	}
+	design.Workers = cmp.Or(o.Workers, design.Workers)
 	if s.measure != nil {
 		design.Make = s.measure
 	}

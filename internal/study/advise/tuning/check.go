@@ -1,6 +1,7 @@
 package tuning
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -11,6 +12,7 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/sim"
@@ -278,6 +280,9 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	design, err := experiment.NewDesign(sweep)
 	if err != nil {
 		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
+	}
+	if err := design.Fit(cmp.Or(c.Memory, math.MaxInt64)); err != nil {
+		return s, nil, problem.WithHint(fmt.Errorf("simulate %s: %w", what, err), "use fewer nodes")
 	}
 	if c.makeRun != nil {
 		design.Make = c.makeRun

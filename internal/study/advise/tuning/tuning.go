@@ -12,7 +12,8 @@ import (
 // Options are the options of Run.
 type Options struct {
 	Seed     uint64
-	Theory   bool // predict only, without simulations
+	Theory   bool  // predict only, without simulations
+	Memory   int64 // the bytes that the simulations may use; 0 means no limit
 	Progress func(what string, done, total int, running float64)
 }
 
