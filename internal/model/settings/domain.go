@@ -116,8 +116,18 @@ func withoutValue(err error, text string) error {
 
 // Parse reads the values of a setting: a single value, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
 // ranges in it (1,2,5..8). The step between whole numbers is 1 by default; other numbers need a step. A range
-// includes its end if a whole number of steps leads there.
+// includes its end if a whole number of steps leads there. Numbers that are invalid without a unit take the unit of the
+// last value (10,20ms).
 func (d Domain) Parse(text string) ([]Value, error) {
+	values, err := d.parseAsTyped(text)
+	if err != nil {
+		return d.parseWithFinalUnit(text, err)
+	}
+	return values, nil
+}
+
+// parseAsTyped is Parse for a list in which no unit is left out.
+func (d Domain) parseAsTyped(text string) ([]Value, error) {
 	if d.parseOwn != nil {
 		return d.parseOwn(text)
 	}

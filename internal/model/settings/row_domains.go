@@ -31,9 +31,9 @@ func canonicalLatencyOrSource(arg string) (string, error) {
 func delayDomain(distributions Domain) Domain {
 	return Domain{parseOwn: func(arg string) ([]Value, error) {
 		if slices.ContainsFunc(SplitList(arg), isDistribution) {
-			return distributions.Parse(arg)
+			return distributions.parseAsTyped(arg)
 		}
-		return Between(DurationValue, "0s", "1h").Parse(arg)
+		return Between(DurationValue, "0s", "1h").parseAsTyped(arg)
 	}}
 }
 
@@ -52,7 +52,7 @@ func parseUploads(arg string) ([]Value, error) {
 	// A list of plain rates is read as numbers. A list with classes or with "unlimited" is read as words.
 	hasClasses := HasClasses(arg)
 	if !hasClasses && !slices.ContainsFunc(SplitList(arg), IsUnlimited) {
-		return rates().Parse(arg)
+		return rates().parseAsTyped(arg)
 	}
 
 	separator := ","
@@ -159,10 +159,10 @@ func rates() Domain { return Between(Rate, "1", "1000GB") }
 // parseBandwidths reads rates. If all of them are in bytes, it reads them as sizes, so that results spell them as
 // they spell sizes.
 func parseBandwidths(arg string) ([]Value, error) {
-	if sizes, err := Between(Size, "1", "1000GB").Parse(arg); err == nil {
+	if sizes, err := Between(Size, "1", "1000GB").parseAsTyped(arg); err == nil {
 		return sizes, nil
 	}
-	return rates().Parse(arg)
+	return rates().parseAsTyped(arg)
 }
 
 // Origins returns the domain of --from, once the names of nodes are replaced by their IDs.

@@ -103,16 +103,17 @@ func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
 	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
 }
 
-// parsePercentages reads fractions of nodes or packets. Only 0 and the start of a range may omit the percent sign.
-// Other bare numbers would be ambiguous: they are node IDs elsewhere in a fault, and fractions of 1 in flags.
+// parsePercentages reads fractions of nodes or packets. The percent sign of the last value applies to the numbers
+// before it. Without that sign, only 0 and the start of a range may omit theirs.
 func parsePercentages(list string) ([]settings.Value, error) {
+	list, _ = settings.WithFinalUnit(list)
 	list = rangeStart.ReplaceAllString(list, "$1$2%..") // 10..50% becomes 10%..50%
 
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",: ", r) }
 	numbers := strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator)
 	for _, number := range numbers {
 		if number != "0" && !strings.HasSuffix(number, "%") {
-			return nil, fmt.Errorf("%q needs a percent sign", number)
+			return nil, fmt.Errorf("%q needs a percent sign, as in %s%%", number, number)
 		}
 	}
 	return settings.Between(settings.Share, "0", "1").Called("a percentage from 0% to 100%").Parse(list)
