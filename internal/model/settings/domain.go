@@ -156,13 +156,7 @@ var listItem = lazyre.New(`[^,]*normal:[^,]*,[^,]*|[^,]*`)
 func (d Domain) checkDistinct(values []Value) error {
 	seen := make(map[string]string, len(values)) // the first spelling of each value, by key
 	for _, v := range values {
-		key := v.Text // the same for all spellings of a value
-		if v.Numeric() {
-			key = strconv.FormatFloat(v.Number, 'g', -1, 64)
-		} else if d.canonical != nil {
-			key, _ = d.canonical(v.Text)
-		}
-
+		key := d.keyOf(v)
 		first, twice := seen[key]
 		switch {
 		case !twice:
@@ -174,6 +168,26 @@ func (d Domain) checkDistinct(values []Value) error {
 		}
 	}
 	return nil
+}
+
+// keyOf returns a text that is the same for all spellings of a value.
+func (d Domain) keyOf(v Value) string {
+	switch {
+	case v.Numeric():
+		return strconv.FormatFloat(v.Number, 'g', -1, 64)
+	case d.canonical != nil:
+		key, _ := d.canonical(v.Text)
+		return key
+	}
+	return v.Text
+}
+
+// Same reports whether two texts are spellings of the same single value.
+func (d Domain) Same(a, b string) bool {
+	x, errX := d.Parse(a)
+	y, errY := d.Parse(b)
+	areSingle := errX == nil && errY == nil && len(x) == 1 && len(y) == 1
+	return areSingle && d.keyOf(x[0]) == d.keyOf(y[0])
 }
 
 // parsePiece reads one value or one range.

@@ -29,7 +29,7 @@ func canonicalLatencyOrSource(arg string) (string, error) {
 // delayDomain extends a domain of latency distributions. If all values are constant times, it reads them as numbers,
 // so that a sweep over them has a numeric axis.
 func delayDomain(distributions Domain) Domain {
-	return Domain{parseOwn: func(arg string) ([]Value, error) {
+	return Domain{canonical: distributions.canonical, parseOwn: func(arg string) ([]Value, error) {
 		if slices.ContainsFunc(SplitList(arg), isDistribution) {
 			return distributions.parseAsTyped(arg)
 		}

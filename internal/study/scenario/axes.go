@@ -15,12 +15,15 @@ import (
 type Axis struct {
 	Name   string
 	Values []settings.Value
+
+	// same reports whether two texts are spellings of one value of the setting. It may be nil.
+	same func(a, b string) bool
 }
 
 // NewAxis reads the values of a setting.
 func NewAxis(name, text string, d settings.Domain) (Axis, error) {
 	values, err := d.Parse(text)
-	return Axis{name, values}, err
+	return Axis{Name: name, Values: values, same: d.Same}, err
 }
 
 // Swept reports whether the axis has several values.
@@ -142,7 +145,7 @@ func (a Axis) IsNumeric() bool {
 // axisOf returns the axis of a flag. The axis has the name that the setting has in results.
 func axisOf(f *settings.Flag) Axis {
 	if isTopologyFlag(f.Name) {
-		return Axis{Name: topologyParamName(f.Key()), Values: f.Values}
+		return Axis{Name: topologyParamName(f.Key()), Values: f.Values, same: f.Domain.Same}
 	}
-	return Axis{Name: f.Key(), Values: f.Values}
+	return Axis{Name: f.Key(), Values: f.Values, same: f.Domain.Same}
 }

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
 )
 
 // addBaseline handles one --baseline flag, which the user can repeat. It returns the new value of s.baseline: the
@@ -31,15 +32,21 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 
 	baseline = make(Combination)
 	for _, item := range w.splitBaseline(list) {
-		name, typed, _ := strings.Cut(item, "=")
+		name, typed, _ := strings.Cut(w.expandTextbookName(item), "=")
 		axis, isSwept := w.sweptAxis(name)
 		if !isSwept {
 			return nil, problem.Usagef("--baseline %s: %q is not a setting that varies", list, name).
 				WithHint("write NAME=VALUE, such as " + w.baselineExamples() + w.clearBaselineHint())
 		}
 
-		typed = strings.TrimSpace(typed)
-		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, typed) })
+		if axis.Name == originFlag {
+			if err := w.Scenario.readNames(w.axes); err != nil {
+				return nil, err
+			}
+			axis.same = w.Scenario.sameOrigin
+		}
+
+		i := axis.indexOf(strings.TrimSpace(typed))
 		if i < 0 {
 			return nil, problem.Usagef("--baseline %s: no point has %s", list, item).
 				WithHint("the values of " + name + " are " + axis.Listed() + w.clearBaselineHint())
@@ -56,7 +63,7 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 // splitBaseline splits a list at the commas that precede the name of a swept setting. Other commas belong to a value.
 func (w *Sweep) splitBaseline(list string) (items []string) {
 	for part := range strings.SplitSeq(list, ",") {
-		name, _, _ := strings.Cut(part, "=")
+		name, _, _ := strings.Cut(w.expandTextbookName(part), "=")
 		_, isSwept := w.sweptAxis(name)
 		isFirstPart := items == nil
 		if isSwept || isFirstPart {
@@ -80,6 +87,26 @@ func (w *Sweep) sweptAxis(name string) (Axis, bool) {
 		}
 	}
 	return Axis{}, false
+}
+
+// expandTextbookName returns an item such as protocol=push as mode=push, because --protocol push,pull sweeps over that
+// parameter. It returns other items unchanged.
+func (w *Sweep) expandTextbookName(item string) string {
+	name, value, _ := strings.Cut(item, "=")
+	isGiven := func(string) bool { return false }
+	expansion, isTextbookName := catalog.ExpandTextbookNames(strings.TrimSpace(value), isGiven)
+	if isTextbookName && text.SameName(name, "protocol") && !w.Sweeps("protocol") {
+		return expansion.Param
+	}
+	return item
+}
+
+// indexOf returns the index of the value that typed means, or -1. It accepts the spellings of the results, and those of
+// the setting's flag.
+func (a Axis) indexOf(typed string) int {
+	return slices.IndexFunc(a.Values, func(v settings.Value) bool {
+		return isSpelled(v, typed) || (a.same != nil && a.same(v.Shown(), typed))
+	})
 }
 
 // isSpelled reports whether typed is a way to write the value v. For example, 0.1 is a way to write 10%.

@@ -26,13 +26,7 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	if !settings.MayNameOrigins(from.Text) {
 		return nil
 	}
-
-	// Setting the topology of the first point reads the graph file, which has the names.
-	first := make(Combination)
-	for _, axis := range axes {
-		first[axis.Name] = axis.Values[0]
-	}
-	if err := s.setTopology(&Setup{Graphs: s.graphs}, first); err != nil {
+	if err := s.readNames(axes); err != nil {
 		return err
 	}
 
@@ -59,6 +53,22 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	axis := slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })
 	axes[axis].Values = from.Values
 	return nil
+}
+
+// readNames sets the topology of the first point. That reads the graph file, which has the names of the nodes.
+func (s *Scenario) readNames(axes []Axis) error {
+	first := make(Combination)
+	for _, axis := range axes {
+		first[axis.Name] = axis.Values[0]
+	}
+	return s.setTopology(&Setup{Graphs: s.graphs}, first)
+}
+
+// sameOrigin reports whether two values of --from mean the same origin. Call readNames first.
+func (s *Scenario) sameOrigin(a, b string) bool {
+	a, errA := s.names().ReplaceNames(a, "all", "random")
+	b, errB := s.names().ReplaceNames(b, "all", "random")
+	return errA == nil && errB == nil && settings.Origins().Same(a, b)
 }
 
 // setOrigin sets the origin of the messages if it is given by name.

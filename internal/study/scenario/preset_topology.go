@@ -179,7 +179,7 @@ func (g *graphSearch) flagDefaults(values map[string]float64) map[string]float64
 func (g *graphSearch) allows(values map[string]float64) bool {
 	var axes []Axis
 	for name, given := range g.given {
-		axes = append(axes, Axis{name, given})
+		axes = append(axes, Axis{Name: name, Values: given})
 	}
 	combinations, _ := Combinations(axes) // the command reports a sweep that is too large
 

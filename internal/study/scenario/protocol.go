@@ -244,7 +244,15 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 			return nil, problem.Usagef("--param %s: %v", name, err).
 				WithHint(name + " of " + owner + " is " + declared[i].Bounds())
 		}
+		if declared[i].Unit == "percent" {
+			axis.same = samePercentage
+		}
 		axes = append(axes, axis)
 	}
 	return axes, nil
+}
+
+// samePercentage compares the values of a parameter in percent, whose percent sign is optional.
+func samePercentage(a, b string) bool {
+	return settings.DomainOf(settings.Decimal).Same(strings.TrimSuffix(a, "%"), strings.TrimSuffix(b, "%"))
 }
