@@ -117,10 +117,7 @@ func lookupWorkload(name string) (*workload, error) {
 			"https://github.com/jepsen-io/maelstrom\nour workloads are " + text.And(Workloads()))
 	}
 
-	hint := "the workloads are " + text.And(Workloads())
-	if near := text.Nearest(name, Workloads()); len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	}
+	hint := text.Suggest(name, Workloads(), "the workloads are "+text.And(Workloads()))
 	return nil, problem.Usagef("unknown workload %q", name).WithHint(hint)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
@@ -182,26 +183,32 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	return problem.Usagef("%v", err).WithHint(cmd.CommandPath() + " --help")
 }
 
+// freeTextArgument matches the usage line of a command whose arguments may begin with a dash.
+var freeTextArgument = lazyre.New(`\b(TEXT|MESSAGE|KEY|TOPIC|ARGUMENT)\b`)
+
 // unknownFlagError returns the error for a flag that a command does not have.
 func (c *cli) unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
 	const dashHint = `put -- before an argument that begins with "-"`
 	hint := helpHint(cmd, flagNames(cmd.LocalFlags())...)
 	shorthands := unknown.GetSpecifiedShortnames() // the characters after a single dash; empty for a long flag
 
-	if takesArguments(cmd) {
-		isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
-		if isNegativeNumber {
-			what := "a node ID: node IDs are positive"
-			if takesTopology(cmd) {
-				what = "a parameter: topology parameters cannot be negative"
-			}
-			return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
+	isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
+	if isNegativeNumber && takesArguments(cmd) {
+		what := "a node ID: node IDs are positive"
+		if takesTopology(cmd) {
+			what = "a parameter: topology parameters cannot be negative"
 		}
+		return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
+	}
+
+	if freeTextArgument().MatchString(cmd.Use) {
 		hint += "\n" + dashHint
 	}
 
 	if shorthands == "" {
 		hint = cmp.Or(c.suggestForFlag(cmd, unknown.GetSpecifiedName()), hint)
+	} else if len(shorthands) > 1 && cmd.Flag(shorthands) != nil {
+		hint = "did you mean --" + shorthands + "?"
 	}
 	return problem.Usagef("%v", unknown).WithHint(hint)
 }
@@ -261,7 +268,7 @@ func typedValue(args []string, flagName string) string {
 func similarFlags(cmd *cobra.Command, name string) []string {
 	const prefixLength = 3 // enough to suggest --upload for --uplink
 	visible := slices.DeleteFunc(flagNames(cmd.Flags()), func(flag string) bool { return cmd.Flag(flag).Hidden })
-	nearest := text.Nearest(name, visible)
+	nearest := text.Closest(name, visible)
 	if len(nearest) > 0 || len(name) <= prefixLength {
 		return nearest
 	}

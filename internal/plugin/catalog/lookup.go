@@ -42,8 +42,8 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 		return info, problem.Usagef("%s is a mode of protocol rumor", name).
 			WithHint("use --protocol rumor --param mode=" + mode + "; see gossip describe-protocol rumor")
 	}
-	if near := text.Nearest(name, protocolNames()); len(near) > 0 {
-		return info, problem.Usagef("%v", err).WithHint("did you mean " + text.Or(near) + "?")
+	if hint := text.Suggest(name, protocolNames(), ""); hint != "" {
+		return info, problem.Usagef("%v", err).WithHint(hint)
 	}
 	return info, problem.AsUsage(err)
 }

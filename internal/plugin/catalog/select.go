@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/membership/hyparview"
@@ -115,7 +116,7 @@ func checkParamNames(s gossip.Selection) error {
 		if !slices.Contains(declared, name) {
 			return &param.Error{
 				Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
-				Advice: adviceForUnknownParam(name, declared),
+				Advice: adviceForUnknownParam(s, name, declared),
 			}
 		}
 	}
@@ -123,16 +124,37 @@ func checkParamNames(s gossip.Selection) error {
 }
 
 // adviceForUnknownParam returns the advice for a name that is not among the declared parameters.
-func adviceForUnknownParam(name string, declared []string) string {
+func adviceForUnknownParam(s gossip.Selection, name string, declared []string) string {
 	if advice := adviceForOtherMemberships(name); advice != "" {
 		return advice
 	}
 
 	advice := "its parameters are " + strings.Join(declared, ", ")
+	if len(advice) > 2*text.Width {
+		advice = text.Suggest(name, spellingsOf(s, declared), whereParamsAreListed(s))
+	}
 	if others := ProtocolsWith(name); others != nil {
 		advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
 	}
 	return advice
+}
+
+// spellingsOf returns the declared names, and those of the membership without their prefix too, as users may type them.
+func spellingsOf(s gossip.Selection, declared []string) []string {
+	names := slices.Clone(declared)
+	for _, p := range s.Membership.Params {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// whereParamsAreListed names the commands that list the parameters of the protocol and the membership.
+func whereParamsAreListed(s gossip.Selection) string {
+	commands := "gossip describe-protocol " + s.Protocol.Name
+	if s.Membership.Name != Static {
+		commands += " and gossip describe-membership " + s.Membership.Name
+	}
+	return "for its parameters, see " + commands
 }
 
 // checkCombination refuses a protocol that cannot run over its membership.

@@ -17,6 +17,10 @@ func TestUnknownNamesAreRefusedWithWhatThereIs(t *testing.T) {
 		_, err := NewProtocol(row.Name, map[string]string{"zzz": "1", "aaa": "1"})
 		refusal := gossiptest.RequireParamError(t, err)
 		assert.Contains(t, refusal.Text, `"aaa"`, "the first in alphabetical order, whatever the map says")
+		assert.LessOrEqual(t, len(refusal.Hint()), 160, "two lines")
+		if refusal.Hint() == "for its parameters, see gossip describe-protocol "+row.Name {
+			continue
+		}
 		for _, p := range row.AllParams() {
 			assert.Contains(t, refusal.Hint(), p.Name)
 		}

@@ -117,10 +117,7 @@ func Lookup(name string, o Options) (Table, error) {
 		names = append(names, t.Name)
 	}
 
-	hint := "the experiments are " + strings.Join(names, ", ")
-	if near := text.Nearest(name, names); len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	}
+	hint := text.Suggest(name, names, "gossip reproduce --list lists the experiments")
 	return Table{}, problem.Usagef("unknown experiment %q", name).WithHint(hint)
 }
 

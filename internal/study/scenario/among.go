@@ -19,6 +19,17 @@ type among struct {
 	names nodename.Table // the node names that words may use
 }
 
+// keyword returns the text of the flag in the spelling of amongKeywords.
+func (a among) keyword() string {
+	word := strings.ToLower(strings.TrimSpace(a.words))
+	if word == "healthy" {
+		return "unaffected"
+	}
+	return word
+}
+
+var amongKeywords = []string{"affected", "unaffected", "healthy", "reachable", "unreachable"}
+
 const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, or a percentage"
 
 // setAmong reads --among, and checks that it selects at least one node. The check uses the arbitrary seed 0.
@@ -47,7 +58,7 @@ func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 			"and in a partition omit it",
 		"unreachable": "give the fraction of the nodes that accept links, like --reachable 0.1",
 	}
-	hint := cmp.Or(hints[setup.among.words], amongHint)
+	hint := cmp.Or(hints[setup.among.keyword()], amongHint)
 	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(hint)
 }
 
@@ -65,10 +76,10 @@ func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 		return found
 	}
 
-	switch word := strings.ToLower(strings.TrimSpace(s.among.words)); word {
+	switch word := s.among.keyword(); word {
 	case "affected":
 		return slices.DeleteFunc(all, func(id int) bool { return !isAffected(id) }), nil
-	case "unaffected", "healthy":
+	case "unaffected":
 		return slices.DeleteFunc(all, isAffected), nil
 	case "reachable", "unreachable":
 		count, isDial := s.Topology.Values["reachable"] // only the topology dial has this parameter
@@ -91,7 +102,7 @@ func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 		err = problem.Usagef("there is no node %d in a network of %s", slices.Max(ids), text.Amount(n, "node"))
 	}
 	if err != nil && s.among.names.Len() == 0 { // with named nodes, the error's own hint suggests a name
-		err = problem.WithHint(err, amongHint)
+		err = problem.WithHint(err, text.Suggest(s.among.words, amongKeywords, amongHint))
 	}
 	return ids, err
 }

@@ -176,10 +176,8 @@ var validKeys = sync.OnceValue(func() []string {
 // setFlag sets the flag with the name of a key.
 func (f *scenarioFile) setFlag(key string, value any) error {
 	if names := validKeys(); !slices.Contains(names, key) {
-		hint := "valid keys are " + strings.Join(names, ", ")
-		if near := text.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
-			hint = "did you mean " + text.Or(near) + "?"
-		}
+		hint := text.Suggest(strings.ReplaceAll(key, "_", "-"), names,
+			"the keys are topology, params and the flags of gossip simulate; see gossip help scenarios")
 		return f.keyError(key, hint, "unknown scenario key %q", key)
 	}
 

@@ -91,10 +91,8 @@ func lookupMetric(name string) (sim.Metric, error) {
 	if i := slices.Index(names, text.Respell(name, names)); i >= 0 {
 		return sim.Metrics()[i], nil
 	}
-	if near := text.Nearest(name, names); name != "" && len(near) > 0 {
-		return sim.Metric{}, fmt.Errorf("unknown metric %q; did you mean %s?", name, text.Or(near))
-	}
-	return sim.Metric{}, fmt.Errorf("unknown metric %q; the metrics are %s", name, strings.Join(names, ", "))
+	hint := text.Suggest(name, names, "gossip help simulate-metrics lists the metrics")
+	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
 }
 
 // MetricNamed returns a metric that is known to exist.

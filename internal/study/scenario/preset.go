@@ -79,12 +79,10 @@ func LookupPreset(name string) (Preset, error) {
 	}
 
 	hint := "the presets are " + text.And(presetNames())
-	if near := text.Nearest(strings.ToLower(name), presetNames()); name != "" && len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	} else if strings.HasSuffix(name, ".toml") {
+	if strings.HasSuffix(name, ".toml") {
 		hint = "a preset is built in; read a file with --scenario FILE or gossip run FILE"
 	}
-	return Preset{}, problem.Usagef("unknown preset %q", name).WithHint(hint)
+	return Preset{}, problem.Usagef("unknown preset %q", name).WithHint(text.Suggest(name, presetNames(), hint))
 }
 
 func presetNames() (names []string) {

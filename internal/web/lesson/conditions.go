@@ -219,10 +219,7 @@ func checkMeasurementName(name string) error {
 		return nil
 	}
 
-	hint := "see gossip help simulate-metrics"
-	if near := text.Nearest(name, metrics); len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	}
+	hint := text.Suggest(name, metrics, "see gossip help simulate-metrics")
 	return problem.Usagef("unknown metric %q", name).WithHint(hint)
 }
 

@@ -138,10 +138,7 @@ func unknownKeyHint(name string, keys map[string]tomlKey) string {
 	}
 
 	names := slices.Sorted(maps.Keys(keys))
-	if near := text.Nearest(strings.ToLower(name), names); len(near) > 0 {
-		return "did you mean " + text.Or(near) + "?"
-	}
-	return "the keys here are " + text.And(names)
+	return text.Suggest(name, names, "the keys here are "+text.And(names))
 }
 
 func hasKind(value any, kind string) (ok bool) {

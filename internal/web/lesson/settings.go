@@ -88,10 +88,8 @@ func unknownSetting(name string, known *scenario.Scenario) error {
 		}
 	}
 
-	hint := "write NAME=VALUE&NAME=VALUE with the flags of gossip simulate, or copy the URL of a run from the web UI"
-	if near := text.Nearest(name, names); len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	}
+	hint := text.Suggest(name, names,
+		"write NAME=VALUE&NAME=VALUE with the flags of gossip simulate, or copy the URL of a run from the web UI")
 	return problem.Usagef("unknown setting %q", text.Excerpt(name, 40)).WithHint(hint)
 }
 
