@@ -2,6 +2,7 @@ package settings
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gossip/internal/base/lazyre"
@@ -55,6 +56,15 @@ func unitOf(word string) (unit string, isNumber bool) {
 // parseWithFinalUnit reads a list that is invalid as it stands, and returns asTyped if the final unit does not help. It
 // refuses a number that has another meaning without the unit, as the 1 in 1,5,10% has.
 func (d Domain) parseWithFinalUnit(list string, asTyped error) ([]Value, error) {
+	isValid := func(item string) bool {
+		_, err := d.parseAsTyped(item)
+		return err == nil
+	}
+	hasInvalidItem := slices.ContainsFunc(SplitList(list), func(item string) bool { return !isValid(item) })
+	if !hasInvalidItem { // the mistake is in the list as a whole, such as a value that is listed twice
+		return nil, asTyped
+	}
+
 	completed, bare := WithFinalUnit(list)
 	values, err := d.parseAsTyped(completed)
 	if err != nil {
@@ -63,7 +73,7 @@ func (d Domain) parseWithFinalUnit(list string, asTyped error) ([]Value, error) 
 
 	for _, number := range bare {
 		isZero := strings.Trim(number, "0.") == ""
-		if _, err := d.parseAsTyped(number); err == nil && !isZero {
+		if isValid(number) && !isZero {
 			return nil, fmt.Errorf("%s is ambiguous, because it is also valid without a unit; write %s",
 				number, completed)
 		}

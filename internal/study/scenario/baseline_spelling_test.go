@@ -23,7 +23,7 @@ func TestBaselineTakesTheSpellingsOfItsFlag(t *testing.T) {
 		"from=Gossip-Node-3":   {"--from", "1,3"},
 		"topology=Power-Law":   {"line,powerlaw"},
 		"protocol=rumour":      {"--protocol", "flood,rumor"},
-		"protocol=pull":        {"--protocol", "push,pull"},
+		"protocol=pull":        {"--protocol", "rumor", "--param", "mode=push,pull"},
 		"mode=PushPull":        {"--protocol", "rumor", "--param", "mode=push,pushpull"},
 		"membership=HyParView": {"--membership", "swim,hyparview"},
 		"latency=exp:1s":       {"--latency", "1s,exp:1000ms"},

@@ -47,13 +47,13 @@ func TestFaultSweeps(t *testing.T) {
 func TestBadFaultSweeps(t *testing.T) {
 	for text, want := range map[string]string{
 		"crash 0..50%":              "needs a step, like 0%..50%:5%",
-		"crash 10,20%":              `"10" needs a percent sign`,
+		"crash 10%,20":              `"20" needs a percent sign`,
 		"crash 0..50%:0.1":          `"0.1" needs a percent sign`,
 		"crash 0..200%:50%":         "is not a percentage from 0% to 100%",
 		"crash 10%,10%":             "10% is listed twice",
 		"crash 0..20%:10%,20%":      "20% is listed twice",
 		"crash 0..100%:50%":         `"crash 100% at 0s": it would leave no live node`,
-		"crash 1 at 1,5s":           `"1" is not a duration`,
+		"crash 1 at 5s,1":           `"1" is not a duration`,
 		"crash 1 at 1s,2s at 3s,4s": "the crash start is given twice",
 		"crash 1 at 0s..1h:1ns":     "more than 10000 values",
 		"slow 1 by 0,1":             "the factor 0 is out of range",

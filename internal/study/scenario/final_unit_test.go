@@ -18,8 +18,8 @@ func TestTheFinalUnitOfAList(t *testing.T) {
 		{"--fault", "crash 2 at 1,2s", []float64{1, 2}},
 		{"--loss", "0,10,20%", []float64{0, 0.1, 0.2}},
 		{"--loss", "10..30%:10%", []float64{0.1, 0.2, 0.3}},
-		{"--latency", "10,20ms", []float64{0.01, 0.02}},
-		{"--latency", "1..2s:500ms", []float64{1, 1.5, 2}},
+		{"--processing-delay", "10,20ms", []float64{0.01, 0.02}},
+		{"--processing-delay", "1..2s:500ms", []float64{1, 1.5, 2}},
 
 		// These lists are valid as they stand.
 		{"--loss", "0.5,2%", []float64{0.5, 0.02}},
@@ -37,6 +37,12 @@ func TestTheFinalUnitOfAList(t *testing.T) {
 		}
 		assert.Equal(t, c.want, got, c.list)
 	}
+}
+
+func TestTheFinalUnitOfLatencies(t *testing.T) {
+	w, err := Parse("--latency", "10,5..20ms")
+	require.NoError(t, err)
+	assert.Equal(t, "10ms, 5ms..20ms", w.Swept[0].Listed())
 }
 
 func TestAnAmbiguousListIsRefused(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 func TestAnUnknownNameGetsAShortHint(t *testing.T) {
 	for want, words := range map[string][]string{
 		"gossip help simulate-metrics":        {"--metrics", "latency"},
-		"did you mean t_avg, t_50 or t_90?":   {"--metrics", "t_"},
+		"did you mean t_50, t_90 or t_99?":    {"--metrics", "t_"},
 		"gossip describe-protocol gossipsub":  {"--protocol", "gossipsub", "--param", "xyzzy=1"},
 		"did you mean heartbeat_interval?":    {"--protocol", "gossipsub", "--param", "heartbeat=1s"},
 		"gossip describe-membership swim":     {"--membership", "swim", "--param", "xyzzy=1"},
