@@ -182,6 +182,7 @@ func (w *Sweep) addPoint(p Point) error {
 	w.noteWorkload(p)
 	w.noteFaults(p)
 	w.noteLiars(p)
+	w.noteLinkOrder(p)
 	w.noteFewPeers(s, p.Edges)
 	if p.Learns() {
 		w.noteLearning(p)
