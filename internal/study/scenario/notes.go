@@ -83,9 +83,6 @@ func (w *Sweep) noteFaults(p Point) {
 	if dropsWithMembership && (w.isIdle(p) || s.Protocol.Membership().FullView) {
 		w.addNote("drop makes nodes withhold messages, but they answer probes; " + fault.LossHint)
 	}
-	if slices.ContainsFunc(s.Faults, fault.Fault.IsOnUDP) && !p.HasMembership() && !s.Links.Datagrams {
-		w.addNote(fault.NoDatagramsNote)
-	}
 	if p.Writes() && s.Faults.Has(fault.Corrupt) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
 	}
