@@ -42,6 +42,16 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	return line[len(existing):], nil
 }
 
+// Scene describes the network as it is now, for fault.Fault.WhyIdle.
+func (n *Network) Scene() fault.Scene {
+	hasMembership := n.record.HasMembership()
+	scene := fault.Scene{HasLatency: n.record.LongestLatency() > 0, HasDatagrams: hasMembership}
+	if !hasMembership {
+		scene.Peers = n.record.PeerIDs
+	}
+	return scene
+}
+
 // existingFaults describes the current state of the nodes as at most two faults. One crashes the nodes that are dead
 // or removed. The other marks the nodes that are already Byzantine, and is included only if plan has a Byzantine fault.
 func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 
 	"gossip/internal/base/text"
@@ -8,31 +9,23 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// warnOfIneffectiveFaults warns of slow and reset faults in a network without latency. These faults only affect
-// packets in flight, so the program would pass without being tested.
-func (h *host) warnOfIneffectiveFaults(r *Result) {
-	if h.cfg.Network.LongestLatency() > 0 {
-		return
-	}
+// warnOfIdleFaults warns of the faults that have touched nothing, because the program passes them without being tested.
+// It skips the faults in isLate, which have a warning already.
+func (h *host) warnOfIdleFaults(r *Result, isLate map[int]bool) {
+	// A program may send to any node, so the scene has no peers, and only the messages show whether a link is used.
+	scene := fault.Scene{HasLatency: h.cfg.Network.LongestLatency() > 0, HasDatagrams: true}
+	observed := h.network.watch.Idle(h.timeline)
+	reasons := h.cfg.Faults.WhyIdle(h.timeline, scene, observed)
 
-	warn := func(number int) {
-		r.Warn("fault %q had no effect, because messages take no time; add --latency", h.network.faultTexts[number])
-	}
-
-	// A fault may repeat. A slow fault gets one warning in all, and a reset gets one for each entry in the timeline.
-	hasWarned := make(map[int]bool) // by fault number
-	for _, c := range h.timeline {
-		switch c.Kind {
-		case fault.Slow:
-			if !hasWarned[c.Number] {
-				hasWarned[c.Number] = true
-				warn(c.Number)
-			}
-		case fault.Reset:
-			// Even without latency, a reset can drop packets, such as those that wait in an uplink.
-			if h.network.dropped == 0 {
-				warn(c.Number)
-			}
+	// A reset drops only messages in flight. Without latency, these are at most the messages that wait in an uplink.
+	areResetsIdle := !scene.HasLatency && h.network.dropped == 0
+	for number, f := range h.cfg.Faults {
+		reason := reasons[number]
+		if f.Kind == fault.Reset.Fault() && areResetsIdle {
+			reason = cmp.Or(reason, fault.NoLatency)
+		}
+		if reason != "" && !isLate[number] {
+			r.Warn("%s", reason.Note(f.Typed()))
 		}
 	}
 }

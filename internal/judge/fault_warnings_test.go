@@ -14,8 +14,8 @@ func TestFaultsThatNeedLatency(t *testing.T) {
 	assert.Empty(t, tr.result(t).Warnings)
 	tr.change = func(c *Config) { c.Network.Latency = link.Constant(0) }
 	assert.Equal(t, []string{
-		`fault "slow 1 by 3 from 1s" had no effect, because messages take no time; add --latency`,
-		`fault "reset 2 at 1s" had no effect, because messages take no time; add --latency`,
+		`fault "slow 1 by 3 from 1s" has no effect, because messages take no time; add --latency`,
+		`fault "reset 2 at 1s" has no effect, because messages take no time; add --latency`,
 	}, tr.result(t).Warnings)
 }
 
@@ -43,4 +43,14 @@ func TestCrashesThatDestroyEveryCopy(t *testing.T) {
 		assert.Equal(t, 1, r.Values.Lost)
 		assert.Equal(t, warnings, r.Warnings)
 	}
+}
+
+func TestFaultsThatTouchNothing(t *testing.T) {
+	t.Parallel()
+	faults := []string{"cut all <-> rest from 0s", "cut 1 -> 3 from 0s", "lag 2 by 10ms from 0s"}
+	r := (&trial{behaviors: with(floods), nodes: 3, kind: "line", faults: faults}).result(t)
+	assert.Equal(t, []string{
+		`fault "cut all <-> rest from 0s" has no effect, because no node is left for one of its sides`,
+		`fault "cut 1 -> 3 from 0s" affects no packet, because none takes its links while it lasts`,
+	}, r.Warnings)
 }

@@ -14,6 +14,7 @@ func (h *host) applyChange(c fault.Change) {
 	net := &h.network
 	faultText := net.faultTexts[c.Number]
 	net.applied++
+	net.watch.Apply(&c, false) // clients read until the end, so no fault comes after the last message
 	if faster := c.ApplyTo(&net.model); faster != nil {
 		h.shortenDelays(faster)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/service"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 	"gossip/internal/model/uplink"
 	"gossip/topology"
@@ -21,6 +22,7 @@ type network struct {
 	direct     link.Sampler // draws the latency to and from a service, and from a node to itself
 	services   *service.Services
 	faultTexts []string // the printable text of each fault, by fault number
+	watch      fault.Watch
 
 	applied int // how many changes of the timeline have been applied
 
@@ -63,8 +65,9 @@ type packet struct {
 // crossesLink reports whether losses and the faults of links apply to the packet.
 func (p *packet) crossesLink() bool { return p.from != nil && p.to != nil && p.from != p.to }
 
-// conditions returns the conditions of the link that a packet crosses.
+// conditions returns the conditions of the link that a packet crosses, and tells the watch that they apply to it.
 func (n *network) conditions(p *packet) link.Conditions {
+	n.watch.Pass(p.from.id-1, p.to.id-1, true) // all messages are datagrams here
 	return *n.model.Conditions(p.from.id-1, p.to.id-1)
 }
 

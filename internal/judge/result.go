@@ -121,7 +121,6 @@ func (h *host) result() *Result {
 	}
 
 	h.addWarnings(r)
-	h.warnOfIneffectiveFaults(r)
 	h.warnOfSplitTopology(r)
 	if h.workload.hasValues() && len(h.history.Adds) > 0 {
 		r.explain(&h.history)

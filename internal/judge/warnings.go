@@ -26,7 +26,8 @@ func (h *host) addWarnings(r *Result) {
 		r.Warn("the nodes send very many messages; check that they forward only values that are new to them")
 	}
 
-	h.warnOfLateFaults(r)
+	isLate := h.warnOfLateFaults(r)
+	h.warnOfIdleFaults(r, isLate)
 	if !r.IsValid {
 		h.warnOfStackTrace(r)
 	}
@@ -53,7 +54,10 @@ func (h *host) addWarnings(r *Result) {
 // warnOfLateFaults warns of faults that begin after the workload. Without the warning, a program could pass a
 // shortened run without being tested. Three kinds of late fault still test whether nodes catch up, and get no warning:
 // a crash, a reset at the time of a restart, and a fault that follows an earlier one without a gap.
-func (h *host) warnOfLateFaults(r *Result) {
+// It returns the numbers of the faults that it has warned of.
+func (h *host) warnOfLateFaults(r *Result) map[int]bool {
+	hasWarning := make(map[int]bool)
+
 	// activeUntil is the latest end of the spans so far, except crashes, resets and spans that got a warning.
 	var activeUntil time.Duration
 	hasBegun := make(map[int]bool) // by fault number; only the first occurrence of a fault can be late
@@ -72,12 +76,14 @@ func (h *host) warnOfLateFaults(r *Result) {
 
 		isLate := span.At >= h.cfg.Duration && span.At > activeUntil && !isRepetition
 		if isLate {
+			hasWarning[span.Number] = true
 			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
 				h.network.faultTexts[span.Number], h.cfg.Duration)
 		} else if span.Kind != fault.Reset {
 			activeUntil = max(activeUntil, span.Until)
 		}
 	}
+	return hasWarning
 }
 
 // warnOfStackTrace warns of the first live node whose log has a stack trace near its end. Such an error is easy to

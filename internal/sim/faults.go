@@ -24,6 +24,8 @@ type faults struct {
 	// together holds the changes that wait for the next change of the timeline, to be made with it; see apply.
 	together []*fault.Change
 
+	watch fault.Watch
+
 	dead      []bool    // whether each node is dead; nil in a run without faults
 	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
 	waiting   []func()  // each function passes an event to a paused node; see retryWaiting

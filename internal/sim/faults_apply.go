@@ -14,6 +14,7 @@ import (
 // other, for example, the nodes would reconnect twice, and lose the packets of the first attempt.
 func (f *faults) apply(c *fault.Change) {
 	f.applied++
+	f.watch.Apply(c, f.sim.hasFinishedSpreading())
 	f.together = append(f.together, c)
 
 	later := f.sim.cfg.Faults[f.applied:]

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 )
@@ -235,6 +236,9 @@ type Result struct {
 
 	Flaps    []Flap    // ascending by node; only for a membership with a full view
 	Timeline *Timeline // see Config.Timeline
+
+	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
+	IdleFaults map[int]fault.Idleness
 
 	// The metrics that the simulator defines are stored at their positions in the variable metrics.
 	values   [len(metrics)]float64

@@ -69,7 +69,7 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 		return Result{}, err
 	}
 
-	r := Result{End: end}
+	r := Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
 	s.setMetrics(&r)
 	return r, nil
 }

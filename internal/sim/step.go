@@ -145,6 +145,9 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 // transmit passes a packet that takes size bytes to the uplink or the link, which may lose or duplicate it.
 func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	s.links.setPacket(p, size, s.members.on)
+	if s.faults.watch.IsWaiting() {
+		s.watchSent(from, to, p)
+	}
 
 	leaving := s.faults.leaving
 	isOfShutdown := leaving != nil && leaving.involves(from, to)
@@ -165,7 +168,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 		} else {
 			s.links.useBandwidth(from, to, s.now)
 		}
-		s.lose(from, to, p)
+		s.recordLoss(from, to, p)
 		return
 	}
 
@@ -182,7 +185,13 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	}
 }
 
+// lose drops a packet that is already on its way.
 func (s *simulation) lose(from, to uint32, p *gossip.Packet) {
+	s.faults.watch.Lose(int(from), int(to))
+	s.recordLoss(from, to, p)
+}
+
+func (s *simulation) recordLoss(from, to uint32, p *gossip.Packet) {
 	s.tally.countLost(from, p)
 	s.observe(trace.Lost, from, to, p)
 }

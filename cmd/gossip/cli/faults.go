@@ -152,7 +152,7 @@ func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, er
 	if err != nil {
 		return nil, err
 	}
-	return fault.Plan{f}, nil
+	return fault.Plan{f.TypedAs(phrase)}, nil
 }
 
 // setLinks applies the link settings of the flags to the running network.
@@ -253,11 +253,10 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 	if err != nil {
 		return err
 	}
-	if len(timeline) == 0 && plan != nil {
-		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
-	}
-	if slices.ContainsFunc(plan, fault.Fault.IsOnUDP) && !network.Record().HasMembership() {
-		c.noteEach(fault.NoDatagramsNote)
+	for _, f := range plan { // the plan has at most one fault, so the whole timeline belongs to it
+		if reason := f.WhyIdle(timeline, network.Scene()); reason != "" {
+			c.noteEach(reason.Note(f.Typed()))
+		}
 	}
 
 	return network.RunFaults(ctx, timeline, func(f record.Fault) {

@@ -234,9 +234,9 @@ func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
 	fileNames := nodename.FromFile(o.Graph.FileInfo())
 	needsFileNames := err != nil || strings.Contains(words, nodename.Prefix)
 	if needsFileNames && fileNames.Len() > 0 {
-		return fault.ParseWithNames(words, clock, fileNames)
+		f, err = fault.ParseWithNames(words, clock, fileNames)
 	}
-	return f, err
+	return f.TypedAs(words), err
 }
 
 // checkOutputs checks, before the run, that the trace can be written and that the web UI can show it.

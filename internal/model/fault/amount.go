@@ -12,6 +12,7 @@ import (
 type amount struct {
 	quantity Quantity
 	implied  float64 // the amount of a fault without "by"; 0 if "by" is required
+	neutral  float64 // the amount that changes nothing
 	parse    func(text string) (float64, error)
 	format   func(float64) string
 }
@@ -20,7 +21,7 @@ type amount struct {
 const allPackets = 100
 
 var (
-	factorAmount = &amount{quantity: Factor, parse: parseFactor, format: formatFloat}
+	factorAmount = &amount{quantity: Factor, neutral: 1, parse: parseFactor, format: formatFloat}
 
 	lossAmount = &amount{
 		quantity: Loss,

@@ -50,6 +50,3 @@ func checkCut(f Fault, n int) error {
 	return refuse("select fewer nodes, or write all or rest after the arrow",
 		"%s and %s add up to more nodes than the network has", from, to)
 }
-
-// NoDatagramsNote tells the user that a cut on UDP has no effect, because the network has no membership.
-const NoDatagramsNote = `a cut "on udp" has no effect with static peers, because only memberships send datagrams`

@@ -16,6 +16,9 @@
 //
 // The faults drop, corrupt and lie make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
 //
+// A fault may touch nothing, such as a cut between nodes without a link. Plan.WhyIdle says why, from the timeline and
+// from what a Watch has seen of the run.
+//
 // # A new kind
 //
 // Add a row to Kinds, and add the function that returns its changes to changes.go. The parser, String and the help use

@@ -10,6 +10,8 @@ import (
 type Fault struct {
 	Kind string // the Name of a row in Kinds
 
+	typed string // see TypedAs
+
 	targets []Nodes  // one choice of nodes, the two sides of an arrow, or groups
 	amount  float64  // the number after "by"; see Kind.amount
 	value   *float64 // the value that a lie claims; nil if it has none

@@ -161,6 +161,8 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 				Flaps:    r.Flaps,
 				Timeline: r.Timeline,
 				Repairs:  r.Repairs,
+
+				IdleFaults: r.IdleFaults,
 			},
 		}
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)

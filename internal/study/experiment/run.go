@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
@@ -126,7 +127,22 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 	}
 	run.Number = number
 	run.Origin = originOf(d.Points[point], cfg.Graph)
+
+	// The simulator knows only the timeline, which omits the faults that select nothing.
+	run.IdleFaults = d.Points[point].Setup.Faults.WhyIdle(cfg.Faults, sceneOf(cfg), run.IdleFaults)
 	return run, nil
+}
+
+// sceneOf describes the network of a run to its faults.
+func sceneOf(cfg sim.Config) fault.Scene {
+	scene := fault.Scene{
+		HasLatency:   cfg.Network.LongestLatency() > 0,
+		HasDatagrams: cfg.Protocol.HasMembership() || cfg.Network.Datagrams,
+	}
+	if !cfg.Protocol.HasMembership() {
+		scene.Peers = cfg.Graph.NeighborIDs
+	}
+	return scene
 }
 
 // simulate makes a run in the simulator. With --trace-hash, it also hashes the run's trace.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/model/fault"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
@@ -68,6 +69,8 @@ type partRun struct {
 	Timeline *sim.Timeline `json:"timeline,omitempty"`
 	Origin   Origin        `json:"origin,omitzero"`
 	Repairs  int           `json:"repairs,omitempty"`
+
+	IdleFaults map[int]fault.Idleness `json:"idle_faults,omitempty"`
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.
@@ -97,6 +100,8 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 			Timeline: run.Timeline,
 			Origin:   run.Origin,
 			Repairs:  run.Repairs,
+
+			IdleFaults: run.IdleFaults,
 		})
 	}
 

@@ -205,3 +205,10 @@ func TestConversations(t *testing.T) {
 	require.NoError(t, err)
 	assert.InDelta(t, 1, run.Measured["conversations"], 1e-12)
 }
+
+func TestAnExperimentThatDoesNotFitIsRefused(t *testing.T) {
+	table, err := Lookup("demers1", Options{Quick: true, Memory: 1000})
+	require.NoError(t, err)
+	_, err = table.Run(t.Context(), nil)
+	assert.ErrorContains(t, err, "of memory")
+}

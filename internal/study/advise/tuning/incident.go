@@ -45,6 +45,7 @@ type replayer struct {
 	options Options
 	length  time.Duration // the length of the incident
 	runs    int
+	notes   []string // about the faults that touch nothing in the first run
 }
 
 // newReplayer checks the incident, and makes one run to see how many runs the budget allows.
@@ -59,6 +60,12 @@ func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error)
 	if err != nil {
 		return r, err
 	}
+	for number, typed := range n.question.Faults {
+		if reason, isIdle := runs[0].IdleFaults[number]; isIdle {
+			r.notes = append(r.notes, reason.Note(typed))
+		}
+	}
+
 	affordable := int(incidentBudget / sumOf(runs, "events"))
 	r.runs = min(max(affordable, minIncidentRuns), maxIncidentRuns)
 	return r, nil

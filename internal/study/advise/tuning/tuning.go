@@ -40,7 +40,7 @@ type Advice struct {
 	ConsulConfig string   `json:"consul_config"`
 	Warnings     []string `json:"warnings"`
 
-	Notes       []string `json:"-"` // notes on the source of the latencies, and on adapted parameters
+	Notes       []string `json:"-"` // notes on the source of the latencies, adapted parameters and idle faults
 	isPreset    bool     // the starting point has the values of the preset
 	theory      bool     // see Options.Theory
 	hasNoRemedy bool     // no settings protect the healthy members from the faults
@@ -66,6 +66,7 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		if incident, err = n.newReplayer(ctx, o); err != nil {
 			return a, err
 		}
+		a.Notes = append(a.Notes, incident.notes...)
 	}
 
 	// assess predicts what settings achieve, simulates them, and compares the result with the goals.

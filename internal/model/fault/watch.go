@@ -1,0 +1,99 @@
+package fault
+
+import (
+	"slices"
+
+	"gossip/internal/model/link"
+)
+
+// Watch finds the faults that meet no packet in a run. A driver tells it of each change that it makes, and of the
+// packets. The zero value is ready for use.
+type Watch struct {
+	begun map[int]bool // by the number of the fault
+	unmet []unmetFault // the faults that have begun, and have not met a packet
+}
+
+type unmetFault struct {
+	number   int
+	kind     ChangeKind
+	isActive bool
+	isLate   bool      // the fault began after the messages had spread
+	links    *link.Set // nil if the fault acts on nodes, or if nodes notice it; any packet then meets it
+	isOnUDP  bool
+}
+
+// Apply records a change. isLate says that the run would be over without the faults that are still to come.
+func (w *Watch) Apply(c *Change, isLate bool) {
+	if w.begun[c.Number] {
+		for i := range w.unmet {
+			if w.unmet[i].number == c.Number {
+				w.unmet[i].isActive = c.Kind.End() != 0 // the change begins a further occurrence
+			}
+		}
+		return
+	}
+
+	if w.begun == nil {
+		w.begun = make(map[int]bool)
+	}
+	w.begun[c.Number] = true
+
+	f := unmetFault{number: c.Number, kind: c.Kind, isActive: true, isLate: isLate, isOnUDP: c.IsOnUDP}
+	actsOnlyOnPackets := slices.Contains([]ChangeKind{Cut, Lose, Slow, Lag}, c.Kind)
+	if actsOnlyOnPackets {
+		f.links = new(c.Links())
+	}
+	if actsOnlyOnPackets || isLate {
+		w.unmet = append(w.unmet, f)
+	}
+}
+
+// IsWaiting reports whether a fault has yet to meet a packet. Only then do Pass and Lose have anything to do.
+func (w *Watch) IsWaiting() bool { return len(w.unmet) > 0 }
+
+// Pass records that the rules in force are applied to a packet. from and to are node indexes.
+func (w *Watch) Pass(from, to int, isDatagram bool) {
+	w.unmet = slices.DeleteFunc(w.unmet, func(f unmetFault) bool {
+		if f.links == nil {
+			return true
+		}
+		return f.isActive && f.links.Has(from, to) && (isDatagram || !f.isOnUDP)
+	})
+}
+
+// Lose records that a packet was lost on its way. The cause may be a cut that has begun or ended since it was sent, and
+// the end of a cut resets both directions.
+func (w *Watch) Lose(from, to int) {
+	w.unmet = slices.DeleteFunc(w.unmet, func(f unmetFault) bool {
+		if f.links == nil {
+			return true
+		}
+		return f.kind == Cut && (f.links.Has(from, to) || f.links.Has(to, from))
+	})
+}
+
+// Idle returns the reason for each fault of a timeline that has met no packet, by the number of the fault. It returns
+// nil if there is no such fault.
+func (w *Watch) Idle(line Timeline) map[int]Idleness {
+	reasons := make(map[int]Idleness)
+	for _, c := range line {
+		if !w.begun[c.Number] {
+			reasons[c.Number] = AfterEnd
+		}
+	}
+	for _, f := range w.unmet {
+		switch {
+		case f.isLate:
+			reasons[f.number] = AfterLastPacket
+		case f.isOnUDP:
+			reasons[f.number] = NoDatagram
+		default:
+			reasons[f.number] = NoPacket
+		}
+	}
+
+	if len(reasons) == 0 {
+		return nil
+	}
+	return reasons
+}
