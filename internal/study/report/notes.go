@@ -81,6 +81,7 @@ func (r *Report) notes(shown []string) []note {
 	d := r.design
 	notes := slices.Concat(
 		r.missingValueNotes(shown),
+		newNotes(explainsEmpty, r.idleFaultNotes()...),
 		r.caveats(shown),
 		newNotes(changesReading, r.noEffectNotes()...),
 		newNotes(changesReading, slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)...),
