@@ -26,7 +26,7 @@ func Nearest(word string, names []string) []string {
 }
 
 // maxSuggestions is the largest number of names that a hint suggests.
-const maxSuggestions = 3
+const maxSuggestions = 4
 
 // Closest returns the few names of Nearest that need the fewest edits, in the order in which they are given. It leaves
 // out a name that has nothing in common with the word, as any two short words are only a few edits apart.
