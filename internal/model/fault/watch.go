@@ -9,7 +9,7 @@ import (
 // Watch finds the faults that meet no packet in a run. A driver tells it of each change that it makes, and of the
 // packets. The zero value is ready for use.
 type Watch struct {
-	begun map[int]bool // by the number of the fault
+	begun map[int]bool // whether each fault has begun, by its number
 	unmet []unmetFault // the faults that have begun, and have not met a packet
 }
 
