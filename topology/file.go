@@ -104,9 +104,20 @@ func (g *Graph) disconnectedError(path string) error {
 
 	err := fmt.Errorf("%s is not connected: it has %d components, which contain the nodes %s%s",
 		path, len(parts), list, remark)
-	hint := fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
+	return &hintedError{err, g.disconnectedHint(largest)}
+}
+
+// disconnectedHint returns the next step for a graph whose largest component has the given number of nodes. If the file
+// may have been misread, the hint does not name --largest-component, which would hide the only sign of that.
+func (g *Graph) disconnectedHint(largest int) string {
+	switch {
+	case g.EdgeCount() == 0:
+		return `the file has no edges; use a file with one edge per line, such as "1 2"`
+	case g.isDoubtful:
+		return "check that the file was read as you meant it, or add edges between the components"
+	}
+	return fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
 		"or add edges between them", largest, g.n)
-	return &hintedError{err, hint}
 }
 
 // FileInfo says how a graph differs from the text of the file that it was read from.

@@ -57,6 +57,41 @@ func TestFileRefuses(t *testing.T) {
 	assert.ErrorIs(t, err, os.ErrNotExist)
 }
 
+func TestNoHintHidesAMisreading(t *testing.T) {
+	for name, text := range map[string]string{
+		"no edges":          "1\n2\n3\n",
+		"perhaps neighbors": "1 2 3\n4 5\n",
+	} {
+		_, err := Generate(Spec{Kind: File, Path: writeEdges(t, text)})
+		require.ErrorContains(t, err, "is not connected", name)
+		var hinted hinter
+		require.ErrorAs(t, err, &hinted)
+		assert.NotContains(t, hinted.Hint(), "--largest-component", name)
+	}
+}
+
+// The checks for implausible files accept every export, although the format is not given.
+func TestUnusualExportsOpen(t *testing.T) {
+	fractions := WriteOptions{Node: func(id int) NodeInfo { return NodeInfo{Label: fmt.Sprint(id, ".5")} }}
+	for _, shape := range []struct {
+		nodes int
+		edges [][2]int32
+	}{{1, nil}, {2, nil}, {3, nil}, {3, [][2]int32{{1, 2}}}} {
+		g, err := NewGraph(shape.nodes, shape.edges)
+		require.NoError(t, err)
+
+		for _, format := range allFormats() {
+			for _, opts := range []WriteOptions{{}, fractions} {
+				var text strings.Builder
+				require.NoError(t, Write(&text, g, format, opts))
+				back, err := ReadFile(writeEdges(t, text.String()))
+				require.NoError(t, err, text.String())
+				requireSameGraph(t, g, back, text.String())
+			}
+		}
+	}
+}
+
 // Reading a written file returns the same graph.
 func TestFileReadsWhatWriteWrites(t *testing.T) {
 	g, err := Generate(Spec{Kind: PowerLaw, N: 50, Seed: 1})

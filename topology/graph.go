@@ -44,6 +44,9 @@ type Graph struct {
 
 	// hasFileIDs says that the graph was read from a file, and that its nodes still have the IDs from that file.
 	hasFileIDs bool
+
+	// isDoubtful says that file.Remark names another way to read the file, which would give other edges.
+	isDoubtful bool
 }
 
 var _ graph.Undirected = (*Graph)(nil)

@@ -121,6 +121,7 @@ func readFile(path string, opts FileOptions) (*Graph, error) {
 func fromFile(file *graphfile.Graph) *Graph {
 	g := fromList(file.Nodes, file.Edges)
 	g.file = FileInfo{Names: file.Names, Remark: file.Summary()}
+	g.isDoubtful = file.IsDoubtful
 
 	switch ids := file.IDs; { // the IDs are in ascending order
 	case ids == nil: // the nodes have no integer IDs, and get the IDs 1 to n

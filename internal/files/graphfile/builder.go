@@ -26,7 +26,9 @@ type builder struct {
 	groups   []int32 // the nodes that contain other nodes
 	mentions int64   // how often the file has named a node; see countMention
 	directed bool    // the file says that some edge has a direction
-	remarks  []string
+
+	remarks    []string
+	isDoubtful bool // see Graph.IsDoubtful
 }
 
 func newBuilder(src *source, opts Options) *builder {
@@ -35,6 +37,12 @@ func newBuilder(src *source, opts Options) *builder {
 
 func (b *builder) remark(format string, args ...any) {
 	b.remarks = append(b.remarks, fmt.Sprintf(format, args...))
+}
+
+// doubt adds a remark that names another way to read the file.
+func (b *builder) doubt(format string, args ...any) {
+	b.remark(format, args...)
+	b.isDoubtful = true
 }
 
 // node returns the handle of the node with an ID or a name, and adds the node if it is new.
@@ -149,7 +157,7 @@ func (b *builder) graph() (*Graph, error) {
 		return nil, errors.New("the file has no nodes")
 	}
 
-	g := &Graph{Format: b.format}
+	g := &Graph{Format: b.format, IsDoubtful: b.isDoubtful}
 	indexes := b.nodes.assignIndexes(g)
 	if err := b.checkDeclared(indexes, g.Nodes); err != nil {
 		return nil, err

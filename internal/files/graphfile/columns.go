@@ -61,6 +61,9 @@ func (l *edgeList) planUntitled(rows []record) error {
 		// Without other evidence, a line may have two nodes and a number. It may have more fields if all rows are
 		// equally wide, and if the extra fields cannot be parts of names with spaces.
 		l.maxFields = 3
+		if l.hasLineOfCounts() {
+			least, _ = widths(rows[1:])
+		}
 		if least == most && !l.mayHaveSpacesInNames(rows) {
 			l.maxFields = max(most, 3)
 		}

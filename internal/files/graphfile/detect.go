@@ -22,6 +22,10 @@ func detect(beginning, path string) Format {
 		return "" // of the remaining formats, only a table begins with a number
 	case matches(`^(?i)<(\?xml|!--|!doctype|html|(\w+:)?(graphml|gexf)\b)`):
 		return GraphML // parseXML changes the format to GEXF if the root element says so
+	case matches(`^(?s)<[A-Za-z][\w:.-]*[\s>].*(</|/>)`):
+		return GraphML // the file is XML of another kind, which parseXML refuses by the name of its root element
+	case matches(`^\[\[[A-Za-z_][\w.-]*\]\]`):
+		return "" // this is not JSON but TOML, which parseTable refuses by its name
 	case matches(`^(\{|\[\s*[\[{])`):
 		return NodeLink
 	case matches(`^(?i)\*(vertices|network|description)\b`):

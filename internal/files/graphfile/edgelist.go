@@ -106,8 +106,8 @@ func (l *edgeList) add(r record) error {
 	}
 	if err := l.addEdgeFrom(from, r); err != nil {
 		if l.plan.titles == nil && isWord(r.fields[0]) { // a name with spaces may have shifted the columns
-			return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
-				"(none for no numbers), or add --graph-format adjlist", "%v", err)
+			return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column",
+				"%v", err)
 		}
 		return err
 	}
@@ -147,7 +147,8 @@ func (l *edgeList) checkWidth(r record) error {
 		return table.Hinted("give every column a title, and put fields that contain the separator in double quotes",
 			"the header has %d fields, but this line has %d", l.maxFields, len(r.fields))
 	}
-	return table.Hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
+	return table.Hinted("write one edge per line, with the same columns in every line; "+blanksHint,
+		"%d fields are too many for an edge and its number", len(r.fields))
 }
 
 // addLoneNode adds the node of a record that has no second node, unless the record is probably not a node.
@@ -158,7 +159,7 @@ func (l *edgeList) addLoneNode(r record) error {
 	isSuspect := r.dictionary != "" || (isName && isChecked)
 	if isSuspect && l.plan.titles == nil {
 		return table.Hinted("write two nodes per line, with the same separator in every line, and begin other text "+
-			"with #; or choose another format with --graph-format", "%s is not a node ID or an edge",
+			"with #; gossip help topologies lists the other formats", "%s is not a node ID or an edge",
 			table.Quote(r.fields[0]))
 	}
 
@@ -167,8 +168,8 @@ func (l *edgeList) addLoneNode(r record) error {
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
 	isStrayCell := len(r.fields) == 1 && (r.unpadded || isName)
 	if hasCSVHeader && isChecked && isStrayCell {
-		return table.Hinted("delete the line or begin it with #; if it is a node without edges, add --graph-format "+
-			"edgelist", "%s is the only cell of the line, but an edge needs two nodes", table.Quote(r.fields[0]))
+		return table.Hinted("complete or delete the line, or begin it with #",
+			"%s is the only cell of the line, but an edge needs two nodes", table.Quote(r.fields[0]))
 	}
 
 	hasNumber := slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" })

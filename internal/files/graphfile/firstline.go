@@ -1,10 +1,6 @@
 package graphfile
 
-import (
-	"strconv"
-
-	"gossip/internal/files/table"
-)
+import "gossip/internal/files/table"
 
 // countHeldRecords returns how many records at the top may be a header or the counts of nodes and edges. These records
 // are held back until the rest of the file shows what they are.
@@ -90,61 +86,4 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 
 	l.remark("line %d was read as a header", h.line)
 	return false, table.AtLine(h.line, err)
-}
-
-// resolveCounts decides whether the held numbers are the counts of the nodes and edges, or data (an edge, or single
-// nodes). They are counts if both of these hold:
-//
-//   - They match the rest of the file. The count of the nodes may include nodes without edges.
-//   - Reading them as data would add a node that no other line has, or a self-loop.
-func (l *edgeList) resolveCounts(held []record) (isData bool) {
-	// The held lines are "NODES EDGES", "NODES NODES EDGES", or "NODES" with an optional second line "EDGES".
-	last := held[len(held)-1]
-	nodesText := held[0].fields[0]
-	edgesText := last.fields[len(last.fields)-1]
-	nodeCount, _ := strconv.Atoi(nodesText)
-	edgeCount, _ := strconv.Atoi(edgesText)
-
-	// Find out which of the numbers also occur as node IDs in the rest of the file.
-	_, nodeCountIsID := l.nodes.find(nodesText)
-	_, edgeCountIsID := l.nodes.find(edgesText)
-	_, hasZero := l.nodes.find("0")
-
-	// Compare the numbers with the rest of the file, which may list each edge in both directions.
-	nodes, edges := l.nodes.len(), len(l.edges)
-	isPlausible := l.spellings.largestID <= nodeCount && edges > 0
-	nodesMatch := isPlausible && nodeCount == nodes
-	edgesMatch := isPlausible && (edgeCount == edges || 2*edgeCount == edges)
-
-	var areCounts, couldBeCounts bool
-	if len(last.fields) == 1 {
-		// A line with the single number n could also be the node n, the last of the nodes 1 to n. So the number is
-		// taken as a count only if it does not look like the other nodes: they have names, or the IDs 0 to n-1.
-		isUnlikeNodes := !nodeCountIsID && (hasZero || l.spellings.hasNames())
-		areCounts = nodesMatch && isUnlikeNodes && (len(held) == 1 || edgesMatch)
-	} else {
-		// If the larger number is the next unused ID, the line may well be an edge to one more node.
-		isNextID := max(nodeCount, edgeCount) == nodes+1 && !hasZero
-		countsUnlistedNodes := nodeCount > nodes && !isNextID
-		wouldAddNode := !nodeCountIsID || !edgeCountIsID
-		wouldAddLoop := nodesText == last.field(1)
-		areCounts = edgesMatch && (nodesMatch || countsUnlistedNodes) && (wouldAddNode || wouldAddLoop)
-
-		// Weaker signs of counts cause only a remark.
-		isFarFromIDs := !edgeCountIsID && edgeCount > nodeCount+1
-		couldBeCounts = (edgesMatch && nodeCount >= nodes) || (nodesMatch && isFarFromIDs)
-	}
-
-	switch {
-	case areCounts:
-		l.remark("skipped the counts of nodes and edges in line %d (to read them as data, add --graph-header no)",
-			last.line)
-		if nodeCount > nodes {
-			l.remark("left out %s that no line names", amount(nodeCount-nodes, "node"))
-		}
-	case couldBeCounts:
-		l.remark("line %d was read as an edge (if it has the counts of nodes and edges, add --graph-header yes)",
-			last.line)
-	}
-	return !areCounts
 }

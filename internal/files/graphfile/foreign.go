@@ -2,43 +2,82 @@ package graphfile
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
-	"strings"
-
-	"gossip/internal/files/table"
 )
 
-// checkForeign refuses a table in an unsupported format, whose lines would otherwise be taken for edges.
-func (t *textTable) checkForeign() error {
-	matches := func(pattern string) bool { return regexp.MustCompile(pattern).MatchString(t.src.beginning) }
-	name := ""
-	switch {
-	case matches(`^(c( .*)?\n+)*p +(edge|edges|col|sp|max|min|tw) +\d+ +\d+\s*\n`):
-		name = "DIMACS"
-	case matches(`^(?i)\s*dl[\s,]+n[rm]? *=`):
-		name = "UCINET DL"
-	case t.extension == ".lgl" && strings.HasPrefix(t.src.beginning, "#"):
-		name = "LGL"
-	case t.extension == ".tgf" && matches(`(?m)^#\s*$`):
-		name = "TGF"
-	case len(t.sample[0].fields) >= 2 && t.isMETIS():
-		name = "METIS"
-	default:
-		return nil
+// A signature describes how the files of an unsupported format begin.
+type signature struct {
+	format     string
+	pattern    string   // a regular expression for the text after any leading comments
+	extensions []string // the file needs one of these extensions too; nil if the pattern is conclusive
+}
+
+// signatures lists the unsupported formats that would be read as tables, or whose errors would suggest a flag.
+func signatures() []signature {
+	const (
+		yamlKey   = `[^\s,;]+:`
+		laterLine = `(.*\n)*`
+		tomlKey   = `[A-Za-z_"][\w."-]*`
+	)
+	return []signature{
+		{format: "YAML", pattern: `--- *\n|- +\S`},
+		{format: "YAML", pattern: yamlKey + `( .*\n` + laterLine + yamlKey + `)? *(#.*)?\n+( +|- )\S`}, // nested blocks
+		{format: "YAML", pattern: `(` + yamlKey + ` .*\n+)*` + yamlKey + ` +(\{|\[ *[\[{])`},           // nested brackets
+		{format: "YAML", pattern: yamlKey + `\s+[^\s\[]`, extensions: []string{".yaml", ".yml"}},
+		{format: "TOML or INI", pattern: `\[.*\]\s*\n` + comments + `\s*` + tomlKey + ` *=`},
+		{format: "TOML or INI", pattern: tomlKey + ` += +["'\[{\d]`},
+		{format: "ARFF", pattern: `(?i)@relation\s` + laterLine + `\s*@attribute\s`},
+		{format: "BRITE", pattern: `Topology: *\( *\d+ Nodes`},
+		{format: "DIMACS", pattern: `(c( .*)?\n+)*p +(edge|edges|col|sp|max|min|tw|cnf) +\d+ +\d+\s*\n`},
+		{format: "DIMACS", pattern: `(c( .*)?\n+)*[ae] +\d+ +\d+`, extensions: []string{".col", ".clq", ".gr"}},
+		{format: "GDF", pattern: `(?i)nodedef>`},
+		{format: "LGL", pattern: `#`, extensions: []string{".lgl"}},
+		{format: "Mermaid", pattern: `(graph|flowchart) +(TD|TB|BT|LR|RL)\b` + laterLine + `.*(--|==)`},
+		{format: "TGF", pattern: laterLine + `#[ \t]*\n`, extensions: []string{".tgf"}},
+		{format: "TSPLIB", pattern: `NAME *:` + laterLine + `DIMENSION *:`},
+		{format: "UCINET DL", pattern: `(?i)\s*dl[\s,]+n[rm]? *=`},
+		{format: "VNA", pattern: `(?i)\*(node|tie) +data\b`},
 	}
-	return table.Hinted("convert it to an edge list or GraphML; if it is an edge list, add --graph-format edgelist",
-		"the file is in the %s format, which is not supported", name)
+}
+
+// comments is a regular expression for any number of blank lines and comments.
+const comments = `([ \t]*([#%].*)?\n)*`
+
+// foreignFormat returns the name of the unsupported format that the table is in, or "" if it finds none.
+func (t *textTable) foreignFormat() string {
+	// The titles above a header, or the corner of a matrix, may resemble another format.
+	if t.hasNodeTitles() || t.format == Matrix {
+		return ""
+	}
+
+	for _, s := range signatures() {
+		if s.matches(t.src.beginning, t.extension) {
+			return s.format
+		}
+	}
+	if t.isMETIS() {
+		return "METIS"
+	}
+	return ""
+}
+
+func (s signature) matches(beginning, extension string) bool {
+	if s.extensions != nil && !slices.Contains(s.extensions, extension) {
+		return false
+	}
+	return regexp.MustCompile(`^` + comments + `(` + s.pattern + `)`).MatchString(beginning)
 }
 
 // isMETIS reports whether the table is in the format of METIS. There, the first line has the numbers of nodes and
 // edges, and line i after it lists the neighbors of node i. Each edge is thus listed in both directions.
 func (t *textTable) isMETIS() bool {
+	if len(t.sample) < 3 || len(t.sample[0].fields) < 2 {
+		return false
+	}
 	counts, rows := t.sample[0], t.sample[1:]
 	nodes, _ := strconv.Atoi(counts.fields[0])
 	edges, _ := strconv.Atoi(counts.fields[1])
-	if len(rows) < 2 {
-		return false
-	}
 
 	isListed := make(map[[2]int]bool) // by node and neighbor
 	entries := 0

@@ -41,6 +41,7 @@ func TestXML(t *testing.T) {
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"cut":        {"<graphml>\n<graph>" + a, "line 2: invalid XML: unexpected EOF", "read as GraphML"},
 		"web page":   {"<!DOCTYPE html>\n<html>", `the root element is "html"`, "raw file"},
+		"other XML":  {"<net>\n<link from=\"a\" to=\"b\"/></net>", `the root element is "net"`, "GraphML"},
 		"two graphs": {"<graphml><graph/><graph/></graphml>", "more than one graph", ""},
 		"hyperedge":  {graphML("", "<hyperedge/>"), "hyperedges are not supported", ""},
 		"twice":      {graphML("", a+a), `node "a" appears twice`, ""},

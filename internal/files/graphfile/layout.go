@@ -7,19 +7,15 @@ import (
 	"gossip/internal/files/table"
 )
 
-const layoutHint = "add --graph-format adjlist if each line has a node and its neighbors, or " +
-	"--graph-format edgelist if each line has one edge"
-
 // chooseLayout sets the format of a table, unless the format is already known.
 func (t *textTable) chooseLayout() error {
 	if t.format != "" {
 		return nil
 	}
 
-	hasNodeTitles := t.header != nil && t.header.recognized
 	hasEdgeColumnOption := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
 	switch {
-	case t.hints.konect, t.opts.NodeColumns != "", hasNodeTitles:
+	case t.hints.konect, t.opts.NodeColumns != "", t.hasNodeTitles():
 		t.format = EdgeList
 	case t.mayHaveTimes && !t.isMatrix():
 		t.format = EdgeList // without a header, planUntitled then asks whether the first column has times
@@ -76,6 +72,9 @@ func (t *textTable) detectAdjacencyList() error {
 	if t.sampleIsWholeFile {
 		signs.closed, signs.symmetric = checkNeighbors(neighbors)
 	}
+	if !signs.closed && t.hasLineOfCounts() { // the counts explain why the lines differ in length
+		return nil
+	}
 	if most == 3 {
 		return t.checkThreeColumns(records, signs)
 	}
@@ -102,7 +101,7 @@ func (t *textTable) chooseWideLayout(records []record, signs adjacencySigns) err
 	switch {
 	case isAdjacencyList:
 		t.format = AdjacencyList
-		t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
+		t.doubt("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
 	case !signs.ragged && hasCommonThirdField(records): // the table stays an edge list, with weights
 	case mayBeAdjacencyList:
 		return errAdjacencyOrEdges()
@@ -121,14 +120,16 @@ func (t *textTable) checkThreeColumns(records []record, signs adjacencySigns) er
 
 	thirdMayBeNeighbor := signs.ragged && signs.hasIDs && (!t.sampleIsWholeFile || thirdFieldsAreNodes(records))
 	if hasStrongSigns || signs.symmetric || thirdMayBeNeighbor {
-		t.remark("the third column has the numbers of the edges (if it has further neighbors, add " +
+		t.doubt("the third column has the numbers of the edges (if it has further neighbors, add " +
 			"--graph-format adjlist)")
 	}
 	return nil
 }
 
 func errAdjacencyOrEdges() error {
-	return table.Hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
+	const hint = "add --graph-format adjlist if each line has a node and its neighbors, or " +
+		"--graph-format edgelist if each line has one edge"
+	return table.Hinted(hint, "the file can be an adjacency list, or an edge list with further columns")
 }
 
 // checkNeighbors reports whether an adjacency list is closed, and whether it is symmetric; see adjacencySigns.

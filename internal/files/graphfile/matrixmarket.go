@@ -196,6 +196,10 @@ func (p *matrixMarketParser) addCoordinates() error {
 	if len(p.fields) < 2 {
 		return errors.New("a node ID is missing")
 	}
+	if slices.Contains(p.fields[:2], "0") {
+		return table.Hinted("if the file counts from 0, add --graph-format edgelist, and --graph-header yes if its "+
+			"first line has the size", `"0" is not a node from 1 to %d`, max(p.rows, p.columns))
+	}
 
 	row, err := parseIndex(p.fields[0], p.rows)
 	if err != nil {

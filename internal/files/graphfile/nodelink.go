@@ -47,6 +47,12 @@ func parseNodeLink(src *source, b *builder) error {
 		return err
 	}
 
+	// A file without a list of edges may have them elsewhere, such as within its nodes. Exports have an empty list.
+	lacksEdgeList := file.Links == nil && file.Edges == nil
+	if lacksEdgeList && b.opts.Format == "" {
+		return b.errNoEdges()
+	}
+
 	if file.Directed == nil {
 		return nil
 	}

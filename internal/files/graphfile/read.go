@@ -112,7 +112,8 @@ type Graph struct {
 	// gives it.
 	Reverse []float64
 
-	Remarks []string // what was dropped or assumed
+	Remarks    []string // what was dropped or assumed
+	IsDoubtful bool     // one of the remarks names another way to read the file, which would give other edges
 
 	valuesAreWeights bool // the values and the weights come from the same attribute
 }
@@ -180,13 +181,7 @@ func withFormatHint(err error, format Format) error {
 	if _, hasHint := errors.AsType[*table.HintedError](err); hasHint {
 		return err
 	}
-
-	alternative := "choose another format with --graph-format"
-	if format == MatrixMarket {
-		alternative = "add --graph-format edgelist to read each line as an edge, and --graph-header yes " +
-			"if the first has the size"
-	}
-	return table.Hinted("the file was read as "+format.title()+"; correct it, or "+alternative, "%w", err)
+	return table.Hinted("the file was read as "+format.title()+"; correct it, or convert it to an edge list", "%w", err)
 }
 
 // Validate checks what can be checked without the file.

@@ -9,8 +9,6 @@ import (
 	"gossip/internal/files/table"
 )
 
-const forceHint = "correct it, or add --graph-format edgelist to accept every field as a node"
-
 // spellings finds the nodes of an edge list that are probably mistakes. The parser cannot refuse them by their
 // syntax, because any text can be a name.
 type spellings struct {
@@ -53,19 +51,22 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 
 // checkWord refuses a node that is neither an integer nor a plausible name.
 func (s *spellings) checkWord(text string, r record) error {
-	hasDecimalPoint := isPlainNumber(text) && strings.Contains(text, ".")
 	hasOnlyDigitsAndCommas := strings.Trim(text, "0123456789, ") == ""
-	if hasDecimalPoint || hasOnlyDigitsAndCommas {
-		return table.Hinted("choose the columns of the nodes with --node-columns, or add --graph-format edgelist to "+
-			"accept every field as a node", "%s is not a node ID: IDs are integers, such as 3, or names",
-			table.Quote(text))
+	if hasOnlyDigitsAndCommas {
+		return errNotAnID(text, "write one edge per line, with the same separator in every line, or choose the "+
+			"columns of the nodes with --node-columns")
 	}
 
 	if s.stray == nil && r.dictionary == "" { // a name before a dictionary is certainly intended
-		s.stray = table.AtLine(r.line, table.Hinted(forceHint,
+		const hint = "correct or delete the line, or begin the name of every node with a letter"
+		s.stray = table.AtLine(r.line, table.Hinted(hint,
 			"%s is not a node ID, but at least half of the nodes in the file are numbers", table.Quote(text)))
 	}
 	return checkName(text)
+}
+
+func errNotAnID(text, hint string) error {
+	return table.Hinted(hint, "%s is not a node ID: IDs are integers, such as 3, or names", table.Quote(text))
 }
 
 // checkName refuses binary data, and the elements of a list in brackets.

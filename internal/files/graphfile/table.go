@@ -31,6 +31,10 @@ type textTable struct {
 	// doubtfulComment is the number of the first comment line that could instead begin with a name, such as #go.
 	// It is 0 if there is no such line.
 	doubtfulComment int
+
+	// The reading leaves these findings for checkPlausible.
+	fraction      cell           // the first node that is a decimal fraction; empty if there is none
+	contradiction *contradiction // nil unless the file begins with counts that the other lines contradict
 }
 
 // A record is a line with fields.
@@ -52,13 +56,19 @@ type commentHints struct {
 
 func parseTable(src *source, b *builder) error {
 	t := &textTable{builder: b, lines: table.NewLines(src.Reader)}
+	err := t.read()
+	return t.checkPlausible(err)
+}
+
+// read chooses the layout of the table, and passes its nodes and edges to the builder.
+func (t *textTable) read() error {
 	if err := t.readPreamble(); err != nil {
 		return err
 	}
 
 	// The splitter chooses the separator from a single line. In SIF, that line may be a node without neighbors, which
 	// has no separator, so look for tabs in the lines after it too.
-	if t.format == SIF && strings.Contains(src.beginning, "\t") {
+	if t.format == SIF && strings.Contains(t.src.beginning, "\t") {
 		t.splitter.separator = '\t'
 	}
 	if err := t.readSample(); err != nil {
@@ -68,11 +78,6 @@ func parseTable(src *source, b *builder) error {
 		return nil
 	}
 
-	if t.opts.Format == "" {
-		if err := t.checkForeign(); err != nil {
-			return err
-		}
-	}
 	if t.hasUnknownNodeColumns() {
 		t.mayHaveTimes = t.findContacts()
 	}
@@ -113,10 +118,12 @@ func (t *textTable) readRecords() error {
 // columns have the nodes.
 func (t *textTable) hasUnknownNodeColumns() bool {
 	mayBeEdgeList := (t.format == "" || t.format == EdgeList) && !t.hints.adjacency && !t.hasColons
-	hasNodeTitles := t.header != nil && t.header.recognized
-	knowsNodeColumns := t.opts.NodeColumns != "" || t.hints.konect || hasNodeTitles
+	knowsNodeColumns := t.opts.NodeColumns != "" || t.hints.konect || t.hasNodeTitles()
 	return mayBeEdgeList && !knowsNodeColumns
 }
+
+// hasNodeTitles reports whether the first record has known titles for the columns of the nodes.
+func (t *textTable) hasNodeTitles() bool { return t.header != nil && t.header.recognized }
 
 // readPreamble skips a line such as "sep=;", and the titles above a header that names the columns of the nodes.
 func (t *textTable) readPreamble() error {
@@ -211,7 +218,10 @@ func (t *textTable) eachRecord(skip int, add func(record) error) error {
 func (t *textTable) addAll(records []record, add func(record) error) error {
 	for _, r := range records {
 		t.numbers.line = r.line
-		if err := add(r); err != nil {
+		known := len(t.nodes.byText.entries)
+		err := add(r)
+		t.findFraction(t.nodes.byText.entries[known:], r.line)
+		if err != nil {
 			return table.AtLine(r.line, err)
 		}
 	}
@@ -280,7 +290,7 @@ func (t *textTable) split(line string) (fields []string, dictionary string, err 
 	// The first record shows whether the lines have the form "1: 2, 3".
 	mayBeFirstRecord := t.sample == nil && !beginsComment(line)
 	if mayBeFirstRecord && t.opts.Format != EdgeList && strings.Contains(line, ":") {
-		t.hasColons = regexp.MustCompile(`^\s*\w+ ?:(\s*$|\s+[\w\[])`).MatchString(line)
+		t.hasColons = regexp.MustCompile(`^\s*[\pL\pM\pN_.-]+ ?:(\s*$|\s+[\pL\pN_\[])`).MatchString(line)
 	}
 	if t.hasColons {
 		return t.splitAfterColon(line)

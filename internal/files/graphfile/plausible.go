@@ -1,0 +1,119 @@
+package graphfile
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/internal/files/table"
+)
+
+// convertHint is the next step for a file in a format that is not supported.
+const convertHint = `convert it to GraphML, or to a list with one edge per line, such as "1 2"`
+
+// checkPlausible refuses a table whose reading is implausible. Almost any text can be read as a table of names, so a
+// reading without errors proves little. readErr is the error of the reading. It is returned unless an earlier check in
+// the list finds its cause.
+//
+// --graph-format turns the checks off. No hint names that flag, because the wrong graph would then be accepted.
+func (t *textTable) checkPlausible(readErr error) error {
+	if t.opts.Format != "" {
+		return readErr
+	}
+	return cmp.Or(
+		t.checkForeign(),
+		t.checkFractions(),
+		readErr,
+		t.checkCounts(),
+		t.checkHasEdges(),
+	)
+}
+
+// checkForeign refuses a file with the syntax of another format.
+func (t *textTable) checkForeign() error {
+	name := t.foreignFormat()
+	if name == "" {
+		return nil
+	}
+	return table.Hinted(convertHint, "the file is in the %s format, which is not supported", name)
+}
+
+// checkFractions refuses a decimal fraction as a node, because it is more likely a weight or a coordinate.
+func (t *textTable) checkFractions() error {
+	if t.fraction.text == "" || t.format == Matrix { // the labels of a matrix cannot be mistaken for its numbers
+		return nil
+	}
+
+	hint := "choose the columns of the nodes with --node-columns, or begin each name with a letter"
+	if t.format != EdgeList {
+		hint = `write edges with numbers one per line, as in "1 2 0.5", or begin each name with a letter`
+	}
+	return table.AtLine(t.fraction.line, errNotAnID(t.fraction.text, hint))
+}
+
+// checkCounts refuses a file that begins with counts of nodes and edges that the other lines contradict.
+func (t *textTable) checkCounts() error {
+	c := t.contradiction
+	if c == nil {
+		return nil
+	}
+
+	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge",
+		"the file declares %s and %s, but its other lines have %s and %s",
+		amount(c.declared.nodes, "node"), amount(c.declared.edges, "edge"),
+		amount(c.nodes, "node"), amount(c.edges, "edge"))
+	return table.AtLine(c.declared.line, err)
+}
+
+// checkHasEdges refuses nodes without any edge between them, unless they are written as an export writes them.
+func (t *textTable) checkHasEdges() error {
+	joinsTwoNodes := func(e [2]int32) bool { return e[0] != e[1] }
+	if t.nodes.len() == 0 || slices.ContainsFunc(t.edges, joinsTwoNodes) {
+		return nil
+	}
+
+	couldBeExport := len(t.edges) == 0 && (t.hasNodeTitles() || areAscendingIDs(t.sample))
+	if couldBeExport {
+		return nil
+	}
+	return t.errNoEdges()
+}
+
+func (b *builder) errNoEdges() error {
+	return table.Hinted(convertHint, "read as %s, the file has %s, but no edges", b.format.title(),
+		amount(b.nodes.len(), "node"))
+}
+
+// areAscendingIDs reports whether each record is a single positive ID that is larger than the one before.
+func areAscendingIDs(records []record) bool {
+	previous := 0
+	for _, r := range records {
+		id, _ := strconv.Atoi(r.fields[0])
+		if len(r.fields) > 1 || id <= previous {
+			return false
+		}
+		previous = id
+	}
+	return true
+}
+
+// A cell is a field and the number of its line.
+type cell struct {
+	text string
+	line int
+}
+
+// findFraction sets t.fraction to the first of the new nodes of a line that is a fraction, unless it is already set.
+func (t *textTable) findFraction(newNodes []textEntry, line int) {
+	for _, node := range newNodes {
+		if t.fraction.text == "" && isFractionalName(node.text) {
+			t.fraction = cell{text: node.text, line: line}
+		}
+	}
+}
+
+// isFractionalName reports whether a text is a number such as 2.5 or 1e-3. The ID 7.0 and the name 1e35 are not.
+func isFractionalName(text string) bool {
+	return isPlainNumber(text) && strings.ContainsAny(text, ".-") && !isID(text)
+}
