@@ -249,3 +249,21 @@ func TestEachDirectionKeepsItsValue(t *testing.T) {
 		assert.Equal(t, want == own, strings.Contains(g.Summary(), "each direction of an edge keeps"), text)
 	}
 }
+
+func TestLengthsAreNotLatencies(t *testing.T) {
+	const header, isLength = "line 1 was read as a header", " is a length and not a latency"
+	checkGraphs(t, Options{}, map[string]graphCase{
+		"GML":        {"graph [ edge [ source 1 target 2 distance 4000.0 ] ]", "1-2", `"distance"` + isLength},
+		"DOT":        {"graph { 1 -- 2 [Length=7] }", "1-2", `"Length"` + isLength},
+		"JSON":       {`{"links": [{"source": 1, "target": 2, "dist": 7}]}`, "1-2", `"dist"` + isLength},
+		"dictionary": {"1 2 {'link_km': 7}\n", "1-2", `"link_km"` + isLength},
+		"CSV": {"from,to,distance\n1,2,7\n", "1-2",
+			header + ` (ignored columns: "distance"); "distance"` + isLength},
+		"beside a time": {"1 2 {'distance': 900, 'delay': 5}\n", "1-2:5/-", `took the numbers of the edges from "delay"`},
+		"with a unit of time": {"1 2 {'distance_ms': 5}\n", "1-2:5/-",
+			`took the numbers of the edges from "distance_ms"`},
+	})
+	checkGraphs(t, Options{EdgeColumn: "km"}, map[string]graphCase{
+		"chosen": {"1 2 {'km': 7}\n", "1-2:7", `--latency edges takes "km" as a time, although it names a length`},
+	})
+}

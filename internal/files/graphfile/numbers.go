@@ -17,7 +17,8 @@ import (
 // weightName is the name of the attribute that gives the edges their weights.
 const weightName = "weight"
 
-// valueNames lists the attributes that can become Graph.Values, in order of preference.
+// valueNames lists the attributes that can become Graph.Values, in order of preference. A length qualifies only if
+// its title has a unit of time, as in distance_ms; see isLength.
 func valueNames() []string {
 	return []string{"latency", "delay", "rtt", weightName, "value", "cost", "distance", "dist", "length"}
 }
@@ -29,6 +30,7 @@ type edgeNumbers struct {
 	columns []*column          // the attributes that are kept
 	byTitle map[string]*column // the column of each title seen so far; nil for an attribute that is not kept
 	ignored []string           // the titles of attributes that have numbers but are not kept, for a hint
+	length  string             // the title of an attribute that is not kept because it is a length, for a remark
 
 	marks     table.Marks
 	line      int  // the number of the line that is being read; 0 unless the file is a table
@@ -60,6 +62,8 @@ func (n *edgeNumbers) column(title, text string) *column {
 	switch {
 	case n.chosen != "" && strings.EqualFold(title, n.chosen):
 		c = n.named(weightName, title) // the chosen attribute gives both the weights and the values
+	case n.chosen == "" && isLength(title):
+		n.length = strings.Clone(title)
 	case n.chosen == "" && slices.Contains(valueNames(), name):
 		c = n.named(name, title)
 	case len(n.byTitle) < maxTitles && isPlainNumber(text) && !isIdentifier:
@@ -166,6 +170,9 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		}
 	}
 
+	if g.Values == nil && n.length != "" {
+		remarks = append(remarks, table.Quote(n.length)+" is a length and not a latency")
+	}
 	if remark := n.marks.Remark(); remark != "" {
 		remarks = append(remarks, remark)
 	}
@@ -176,9 +183,17 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 }
 
 var (
-	unitInTitle      = lazyre.New(`(?i)[^\pL\d](s|us|µs|ns)[)\]]?$`)
-	roundTripInTitle = lazyre.New(`(?i)(^|\PL)(rtt|ping|round.?trip)(\PL|$)`)
+	unitInTitle         = lazyre.New(`(?i)[^\pL\d](s|us|µs|ns)[)\]]?$`)
+	roundTripInTitle    = lazyre.New(`(?i)(^|\PL)(rtt|ping|round.?trip)(\PL|$)`)
+	lengthInTitle       = lazyre.New(`(?i)(^|\PL)(distance|dist|length|km|(kilo)?met(er|re)s|miles)(\PL|$)`)
+	millisecondsInTitle = lazyre.New(`(?i)\PLms\PL*$`)
 )
+
+// isLength reports whether a title names a length, such as "distance" or "link_km", and no unit of time.
+func isLength(title string) bool {
+	hasUnitOfTime := millisecondsInTitle().MatchString(title) || unitInTitle().MatchString(title)
+	return lengthInTitle().MatchString(title) && !hasUnitOfTime
+}
 
 // latencyRemarks warns if a title contradicts what --latency edges assumes: one-way latencies in milliseconds.
 func latencyRemarks(title string) (remarks []string) {
@@ -190,6 +205,9 @@ func latencyRemarks(title string) (remarks []string) {
 	if roundTripInTitle().MatchString(title) {
 		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as one way (--rtt-matrix halves "+
 			"round trips)")
+	}
+	if isLength(title) {
+		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as a time, although it names a length")
 	}
 	return remarks
 }

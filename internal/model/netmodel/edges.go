@@ -18,12 +18,12 @@ import (
 func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, error) {
 	if !g.HasEdgeValues() {
 		reason := "--latency edges needs a graph file with a number on each edge"
-		if remark := g.FileInfo().Remark; remark != "" { // the remark names a cell that is not a number
+		if remark := g.FileInfo().Remark; remark != "" { // the remark names a length, or a cell that is not a number
 			reason += "; " + remark
 		}
 		return nil, "", problem.Usagef("%s", reason).
-			WithHint(`name their column or attribute with --edge-column, give each edge its milliseconds, as in ` +
-				`"1 2 35", or use --latency geo if the nodes have coordinates`)
+			WithHint(`name their column or attribute with --edge-column if the file has times, give each edge its ` +
+				`milliseconds, as in "1 2 35", or use --latency geo if the nodes have coordinates`)
 	}
 
 	e := new(link.EdgeTimes)
