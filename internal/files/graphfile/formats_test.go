@@ -267,3 +267,16 @@ func TestLengthsAreNotLatencies(t *testing.T) {
 		"chosen": {"1 2 {'km': 7}\n", "1-2:7", `--latency edges takes "km" as a time, although it names a length`},
 	})
 }
+
+func TestAccentsHaveOneSpelling(t *testing.T) {
+	const composed, combining = "Z\u00fcrich", "Zu\u0308rich"
+	const graph = "Bern-" + composed + " | Genf-" + composed
+	checkGraphs(t, Options{}, map[string]graphCase{
+		"edge list":      {"Bern " + combining + "\n" + composed + " Genf\n", graph, ""},
+		"adjacency list": {combining + ": Bern\nGenf: " + composed + "\n", graph, ""},
+		"DOT":            {"graph { Bern -- " + composed + "; " + combining + " -- Genf }", graph, ""},
+		"label":          {`graph { 1 [label="` + combining + `"] }`, composed, ""},
+		"names in JSON": {`{"nodes": [{"name": "Bern"}, {"name": "Genf"}, {"name": "Zu\u0308rich"}],
+			"links": [["Bern", "Z\u00fcrich"], ["Genf", "Zu\u0308rich"]]}`, graph, ""},
+	})
+}

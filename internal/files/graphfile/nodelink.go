@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"gossip/internal/files/table"
 )
 
@@ -233,7 +235,7 @@ func (p *nodeLinkParser) resolveEnds() error {
 
 	byName := make(map[string]int32)
 	for i, name := range p.names {
-		byName[name] = int32(i)
+		byName[norm.NFC.String(name)] = int32(i) // the node table has the ends in this form
 	}
 	namesAreUnique := len(byName) == p.listed
 

@@ -8,11 +8,14 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/unicode/norm"
+
 	"gossip/internal/files/table"
 )
 
 // A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file. A spelling is the
-// text by which the file names a node, so 7 and 007 have different handles.
+// text by which the file names a node, so 7 and 007 have different handles. The two encodings of an accent, composed and
+// combining, look the same, so they are one spelling. The table stores the composed form.
 type nodeTable struct {
 	// keys holds the spelling of each handle, in compact form. If the spelling is a small ID (see smallID), the key is
 	// that ID. Any other spelling is in byText.entries[i], and its key is the negative number -1-i.
@@ -50,7 +53,7 @@ func (t *nodeTable) len() int { return len(t.keys) }
 func (t *nodeTable) find(text string) (int32, bool) {
 	id, isSmall := smallID(text)
 	if !isSmall {
-		return t.byText.find(text)
+		return t.byText.find(norm.NFC.String(text))
 	}
 	if id >= len(t.bySmallID) {
 		return 0, false
@@ -82,7 +85,7 @@ func (t *nodeTable) add(text string) (int32, error) {
 		t.keys = append(t.keys, int32(id))
 	default:
 		entry := len(t.byText.entries)
-		t.byText.add(text, node)
+		t.byText.add(norm.NFC.String(text), node)
 		t.keys = append(t.keys, int32(-1-entry))
 	}
 
@@ -232,8 +235,10 @@ func (t *nodeTable) setPositions(g *Graph, indexes []int32) (ignored int) {
 	return ignored
 }
 
-// CleanName returns a name as one line without control characters. It cuts a name that is longer than maxName bytes.
+// CleanName returns a name as one line without control characters, and with composed accents. It cuts a name that is
+// longer than maxName bytes.
 func CleanName(text string) string {
+	text = norm.NFC.String(text)
 	text = text[:min(len(text), maxName)]
 	text = strings.ToValidUTF8(text, "")
 	text = strings.Map(func(r rune) rune {

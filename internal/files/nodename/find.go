@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
@@ -52,7 +54,9 @@ func (t Table) lookup(name string) []int {
 		return nil
 	}
 
-	ids := t.matching(func(id int) bool { return t.nameInFile(id) == name })
+	// A composed accent and a combining accent look the same, so the user cannot know which of them to type.
+	name = norm.NFC.String(name)
+	ids := t.matching(func(id int) bool { return norm.NFC.String(t.nameInFile(id)) == name })
 	if len(ids) > 0 || !isDigits(name) {
 		return ids
 	}

@@ -116,3 +116,14 @@ func FuzzSpell(f *testing.F) {
 		_, _ = names.ReplaceNames(a) // must not panic
 	})
 }
+
+func TestFindIgnoresTheEncodingOfAccents(t *testing.T) {
+	spellings := []string{"Z\u00fcrich", "Zu\u0308rich"}
+	for _, stored := range spellings {
+		for _, typed := range spellings {
+			id, err := Table{Names: []string{"Bern", stored}}.Find(typed)
+			assert.NoError(t, err)
+			assert.Equal(t, 2, id)
+		}
+	}
+}
