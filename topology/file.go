@@ -3,6 +3,7 @@ package topology
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -137,11 +138,19 @@ type FileInfo struct {
 
 	// Remark says what was read, dropped and assumed. It is empty if there is nothing to point out.
 	Remark string
+
+	nodeIDs []int // the present ID of each node, by node index; nil if the IDs are 1 to n
 }
 
 // FileInfo returns how the graph differs from the file that it was read from, or the zero value if the graph is not
 // from a file. The caller must not change the slices.
-func (g *Graph) FileInfo() FileInfo { return g.file }
+func (g *Graph) FileInfo() FileInfo {
+	info := g.file
+	if info.Names != nil || info.IDs != nil {
+		info.nodeIDs = g.ids
+	}
+	return info
+}
 
 // FileIDs returns FileInfo().IDs. The caller must not change the slice.
 func (g *Graph) FileIDs() []int { return g.file.IDs }
@@ -152,11 +161,20 @@ func (f FileInfo) NamesAndIDs() (names []string, ids []int) { return f.Names, f.
 // Name returns what the file calls the node with the given ID: its name, or else its ID in the file if the
 // nodes were renumbered. It returns "" if there is neither. Several nodes may have the same name.
 func (f FileInfo) Name(id int) string {
+	i := id - 1
+	if f.nodeIDs != nil {
+		at, found := slices.BinarySearch(f.nodeIDs, id)
+		if !found {
+			return ""
+		}
+		i = at
+	}
+
 	switch {
-	case id >= 1 && id <= len(f.Names) && f.Names[id-1] != "":
-		return f.Names[id-1]
-	case id >= 1 && id <= len(f.IDs):
-		return strconv.Itoa(f.IDs[id-1])
+	case i >= 0 && i < len(f.Names) && f.Names[i] != "":
+		return f.Names[i]
+	case i >= 0 && i < len(f.IDs):
+		return strconv.Itoa(f.IDs[i])
 	}
 	return ""
 }
@@ -174,6 +192,9 @@ func (f FileInfo) Note() string {
 	nodes := max(len(f.IDs), len(f.Names)) // either list may be nil
 	for i := 0; i < nodes && len(changes) <= shown; i++ {
 		id := i + 1
+		if f.nodeIDs != nil {
+			id = f.nodeIDs[i]
+		}
 		keptID := len(f.IDs) > 0 && f.IDs[i] == id
 		if !keptID {
 			changes = append(changes, fmt.Sprintf("%s is now %d", f.label(i, id), id))

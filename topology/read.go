@@ -129,6 +129,7 @@ func fromFile(file *graphfile.Graph) *Graph {
 		g.file.IDs = ids
 	case ids[g.n-1] != g.n: // the IDs are in range, but are not 1 to n
 		g.ids = ids
+		g.file.KeptIDs = file.Names != nil
 		g.hasFileIDs = true
 	default: // the IDs are 1 to n
 		g.file.KeptIDs = file.Names != nil

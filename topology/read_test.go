@@ -76,3 +76,18 @@ func TestLinksAndEdges(t *testing.T) {
 		assert.EqualError(t, err, `"links" and "edges" differ`)
 	}
 }
+
+// Read keeps IDs with gaps, so the names belong to these IDs, and nothing was renumbered.
+func TestLabelsOfIDsWithGaps(t *testing.T) {
+	g, err := read("graph { 2 [label=Rome] 7 [label=Oslo] 2 -- 7 }", DOT)
+	require.NoError(t, err)
+	info := g.FileInfo()
+	assert.Empty(t, info.Note())
+	assert.Equal(t, []string{"", "Rome", "Oslo"}, []string{info.Name(1), info.Name(2), info.Name(7)})
+
+	g, err = read("graph { a; b -- c }", DOT)
+	require.NoError(t, err)
+	info = LargestComponent(g).FileInfo()
+	assert.Equal(t, []string{"", "b", "c"}, []string{info.Name(1), info.Name(2), info.Name(3)})
+	assert.Contains(t, info.Note(), `"b" is now 2, "c" is now 3`)
+}
