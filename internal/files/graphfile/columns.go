@@ -61,7 +61,7 @@ func (l *edgeList) planUntitled(rows []record) error {
 		// Without other evidence, a line may have two nodes and a number. It may have more fields if all rows are
 		// equally wide, and if the extra fields cannot be parts of names with spaces.
 		l.maxFields = 3
-		if l.hasLineOfCounts() {
+		if l.hasLineOfCounts() { // the counts are not one of the rows
 			least, _ = widths(rows[1:])
 		}
 		if least == most && !l.mayHaveSpacesInNames(rows) {

@@ -16,14 +16,18 @@ type signature struct {
 // signatures lists the unsupported formats that would be read as tables, or whose errors would suggest a flag.
 func signatures() []signature {
 	const (
-		yamlKey   = `[^\s,;]+:`
+		yamlKey   = `[^\s,;#%]+:`
 		laterLine = `(.*\n)*`
 		tomlKey   = `[A-Za-z_"][\w."-]*`
+
+		yamlNestedBlock    = yamlKey + `( .*\n` + laterLine + yamlKey + `)? *(#.*)?\n+( +|- )\S`
+		yamlNestedBrackets = `(` + yamlKey + ` .*\n+)*` + yamlKey + ` +(\{|\[ *[\[{])`
 	)
+
 	return []signature{
 		{format: "YAML", pattern: `--- *\n|- +\S`},
-		{format: "YAML", pattern: yamlKey + `( .*\n` + laterLine + yamlKey + `)? *(#.*)?\n+( +|- )\S`}, // nested blocks
-		{format: "YAML", pattern: `(` + yamlKey + ` .*\n+)*` + yamlKey + ` +(\{|\[ *[\[{])`},           // nested brackets
+		{format: "YAML", pattern: yamlNestedBlock},
+		{format: "YAML", pattern: yamlNestedBrackets},
 		{format: "YAML", pattern: yamlKey + `\s+[^\s\[]`, extensions: []string{".yaml", ".yml"}},
 		{format: "TOML or INI", pattern: `\[.*\]\s*\n` + comments + `\s*` + tomlKey + ` *=`},
 		{format: "TOML or INI", pattern: tomlKey + ` += +["'\[{\d]`},

@@ -50,6 +50,7 @@ func TestTablesThatResembleForeignFormats(t *testing.T) {
 		{"x.yaml", "a: [b, c]\nb: [c]\n", "a-b | a-c | b-c"},
 		{"", " 1:\n 2: 1\n10: 2\n", "1-2 | 2-10"},
 		{"", "node-a: Zürich\nZürich: 10.0.0.1\n", "10.0.0.1-Zürich | Zürich-node-a"},
+		{"", "#Edges:\n 1 2\n", "1-2"},
 		{"", "---\nfrom,to\na,b\n", "a-b"},
 		{"", "- a b c\na 0 1 0\nb 1 0 1\nc 0 1 0\n", "a-b:1 | b-c:1"},
 		{"", "@relation @bob\n@bob @eve\n", "@bob-@eve | @bob-@relation"},

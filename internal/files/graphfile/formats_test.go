@@ -259,7 +259,8 @@ func TestLengthsAreNotLatencies(t *testing.T) {
 		"dictionary": {"1 2 {'link_km': 7}\n", "1-2", `"link_km"` + isLength},
 		"CSV": {"from,to,distance\n1,2,7\n", "1-2",
 			header + ` (ignored columns: "distance"); "distance"` + isLength},
-		"beside a time": {"1 2 {'distance': 900, 'delay': 5}\n", "1-2:5/-", `took the numbers of the edges from "delay"`},
+		"beside a time": {"1 2 {'distance': 900, 'delay': 5}\n", "1-2:5/-",
+			`took the numbers of the edges from "delay"`},
 		"with a unit of time": {"1 2 {'distance_ms': 5}\n", "1-2:5/-",
 			`took the numbers of the edges from "distance_ms"`},
 	})

@@ -14,8 +14,8 @@ import (
 )
 
 // A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file. A spelling is the
-// text by which the file names a node, so 7 and 007 have different handles. The two encodings of an accent, composed and
-// combining, look the same, so they are one spelling. The table stores the composed form.
+// text by which the file names a node, so 7 and 007 have different handles. The two encodings of an accent, composed
+// and combining, look the same, so they are one spelling. The table stores the composed form.
 type nodeTable struct {
 	// keys holds the spelling of each handle, in compact form. If the spelling is a small ID (see smallID), the key is
 	// that ID. Any other spelling is in byText.entries[i], and its key is the negative number -1-i.

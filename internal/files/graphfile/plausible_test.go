@@ -66,8 +66,9 @@ func TestImplausibleReadingsAreRefused(t *testing.T) {
 func TestPlausibleReadings(t *testing.T) {
 	const counts = "skipped the counts of nodes and edges in line 1 (to read them as data, add --graph-header no)"
 	checkGraphs(t, Options{}, map[string]graphCase{
-		"counts above weights":   {"4 3\n1 2 3\n2 3 4\n3 4 5\n", "1-2:3 | 2-3:4 | 3-4:5", counts},
-		"counts above times":     {"3 2\n1 2 5 99\n2 3 6 98\n", "1-2:5 | 2-3:6", "ignored the columns from 4 on; " + counts},
+		"counts above weights": {"4 3\n1 2 3\n2 3 4\n3 4 5\n", "1-2:3 | 2-3:4 | 3-4:5", counts},
+		"counts above times": {"3 2\n1 2 5 99\n2 3 6 98\n", "1-2:5 | 2-3:6",
+			"ignored the columns from 4 on; " + counts},
 		"first edge, no weight":  {"1 2\n1 3 0.5\n1 4 2.5\n", "1-2 | 1-3:0.5 | 1-4:2.5", oneMissing},
 		"first edge, on its own": {"7 8\n1 2\n", "1-2 | 7-8", ""},
 		"one node":               {"1\n", "1", ""},
