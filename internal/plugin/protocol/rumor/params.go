@@ -14,6 +14,11 @@ type config struct {
 	feedback   bool // the parameter feedback; see usesFeedback for whether Feedback packets are sent
 	stop       stopRule
 	k          uint32 // the threshold of the stop rule
+
+	// echoWindow is the time after a push in which a Request of the same peer belongs to the same contact. The answer
+	// omits what that peer has pushed, because the useless copy would count for the stop rule. The window is 0 unless
+	// the mode is pushpull.
+	echoWindow time.Duration
 }
 
 // usesFeedback reports whether the receiver of a message tells the sender if it needed the message. Only the
@@ -66,6 +71,9 @@ func prepare(v protocol.Values) (protocol.Setup, error) {
 		feedback: v.Bool("feedback"),
 		stop:     stopRules[v.Choice("stop")],
 		k:        uint32(v.Int("k")),
+	}
+	if cfg.push && cfg.pull {
+		cfg.echoWindow = v.Duration("interval") / 2 // the peer's next contact follows about one interval later
 	}
 
 	cycle := cycles.New(v)

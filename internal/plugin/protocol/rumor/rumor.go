@@ -16,8 +16,9 @@ import (
 // A contact is useful if the receiver needed the message, and useless otherwise. The receiver says which in its
 // feedback. The paper's text leaves two points open, and only the following rules reproduce its tables.
 //
-//   - The receiver needed a message if it lacked the message at the start of its current cycle. If two
-//     nodes send a message in the same cycle to a node that lacked it, both contacts are useful.
+//   - The receiver needed a copy if it lacked the message until the instant at which the copy arrived. The copies of
+//     a synchronous round arrive at one instant, so several contacts can be useful. In continuous time only the first
+//     is, as in the paper's equations.
 //   - With stop=counter, a node counts consecutive useless cycles. A cycle with a useful contact resets the
 //     counter. A cycle with only useless contacts adds one, regardless of their number. A cycle without
 //     feedback changes nothing.
@@ -26,9 +27,8 @@ type rumor struct {
 	cfg          *config
 	hot          []hotMessage // ascending by position
 	cycleTimer   protocol.Cycle
-	cycleStart   time.Duration // when the current cycle began
-	hasNews      bool          // a new message has arrived since the last cycle
-	nextFeedback int32         // the index in hot of the message that the next feedback is probably for
+	hasNews      bool  // a new message has arrived since the last cycle
+	nextFeedback int32 // the index in hot of the message that the next feedback is probably for
 }
 
 // The packets of rumor mongering.
@@ -135,7 +135,7 @@ func (r *rumor) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet)
 	switch p.Kind {
 	case Request:
 		if r.cfg.pull {
-			r.send(e, from)
+			r.send(e, from, r.cfg.echoWindow)
 		}
 	case Feedback:
 		for _, notice := range p.Notices {
@@ -159,8 +159,8 @@ func (r *rumor) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	}
 
 	notice := protocol.Notice{Key: e.Message(i).Key, Value: notNeeded}
-	lackedAtCycleStart := e.DeliveredAt(i) >= r.cycleStart
-	if lackedAtCycleStart {
+	arrivedWithFirstCopy := e.DeliveredAt(i) == e.Now()
+	if arrivedWithFirstCopy {
 		notice.Value = needed
 	}
 	e.SendNotice(from, Feedback, notice)
@@ -208,12 +208,13 @@ func (r *rumor) findKey(e protocol.Env, key protocol.Key) (at int, hot bool) {
 	return r.find(i)
 }
 
-// send relays to a peer each hot message that is due. With feedback=false, each relay counts as a useless contact, so
-// stop=coin may remove the message at once.
-func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
+// send relays to a peer each hot message that is due, unless it came from that peer less than echoWindow ago. With
+// feedback=false, each relay counts as a useless contact, so stop=coin may remove the message at once.
+func (r *rumor) send(e protocol.Env, peer protocol.NodeID, echoWindow time.Duration) {
 	kept := r.hot[:0]
 	for _, h := range r.hot {
-		if !h.due() {
+		isEcho := echoWindow > 0 && e.Sender(h.position) == peer && e.Now()-e.DeliveredAt(h.position) < echoWindow
+		if isEcho || !h.due() {
 			kept = append(kept, h)
 			continue
 		}
@@ -238,13 +239,12 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 		return
 	}
 
-	r.cycleStart = e.Now()
 	r.endCycle()
 
 	if r.cfg.pull || len(r.hot) > 0 {
 		for _, peer := range e.Contacts(r.cfg.fanout) {
 			if r.cfg.push {
-				r.send(e, peer)
+				r.send(e, peer, 0)
 			}
 			if r.cfg.pull {
 				e.Send(peer, protocol.Packet{Kind: Request})

@@ -110,24 +110,34 @@ func TestBlindAsksForNoFeedback(t *testing.T) {
 	}
 }
 
-// TestCopiesOfOneCycleAreAllNeeded: cycles begin at a random time. All copies that arrive in the same cycle
-// as the first one are needed. Copies in later cycles are useless.
-func TestCopiesOfOneCycleAreAllNeeded(t *testing.T) {
-	const interval = 50 * time.Millisecond
-	for phase := time.Duration(0); phase < interval; phase += time.Millisecond {
-		n := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, row, "interval=50ms jitter=0"), 2, 3)
-		n.Now += phase
-		needed := func(from gossip.NodeID) bool {
-			answers := n.Receive(from, gossiptest.MessagePacket(gossip.Relay, "x", 1024, 9, from))
-			require.Len(t, answers, 1)
-			return answers[0].Packet.Control.Notices[0].Value == 1
-		}
-		require.True(t, needed(2), "the first copy")
-		n.Now += 2 * time.Millisecond
-		require.True(t, needed(3), "2 ms later, first copy at %v of an interval of the wall clock", phase)
-		n.FireWhenDue(rumorTimer)
-		require.False(t, needed(3), "in the next cycle")
+// TestOnlyCopiesOfTheFirstInstantAreNeeded: the copies of a synchronous round arrive at one instant, and are all
+// needed. Any later copy is useless, even before the receiver's next cycle.
+func TestOnlyCopiesOfTheFirstInstantAreNeeded(t *testing.T) {
+	n := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, row, ""), 2, 3, 4)
+	isNeeded := func(from gossip.NodeID) bool {
+		answers := n.Receive(from, gossiptest.MessagePacket(gossip.Relay, "x", 1024, 9, from))
+		require.Len(t, answers, 1)
+		return answers[0].Packet.Control.Notices[0].Value == 1
 	}
+
+	assert.True(t, isNeeded(2), "the first copy")
+	assert.True(t, isNeeded(3), "at the same instant")
+	n.Now += time.Microsecond
+	assert.False(t, isNeeded(4), "a microsecond later")
+}
+
+// TestPushPullDoesNotReturnWhatWasJustPushed: a contact is a push and a request, and the push arrives first.
+func TestPushPullDoesNotReturnWhatWasJustPushed(t *testing.T) {
+	n := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, row, "mode=pushpull interval=50ms"), 2, 3)
+	request := gossip.Packet{Kind: Request}
+	n.Receive(2, gossiptest.MessagePacket(gossip.Relay, "x", 1024, 9, 2))
+
+	n.Now += 15 * time.Millisecond
+	assert.Empty(t, n.Receive(2, request), "the request of the same contact")
+	assert.Len(t, n.Receive(3, request), 1, "the request of another peer")
+
+	n.Now += 30 * time.Millisecond
+	assert.Len(t, n.Receive(2, request), 1, "the request of the next contact")
 }
 
 // TestLateAnswersBringFewCopies: in a busy network feedback takes long. Nodes that sent a message in each cycle
