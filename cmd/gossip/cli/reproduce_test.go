@@ -19,11 +19,11 @@ func TestReproduceInterrupted(t *testing.T) {
 			assert.Contains(t, r, "agrees")
 			assert.Nil(t, r["agrees"])
 			assert.Equal(t, true, r["interrupted"])
-			assert.Contains(t, stdout, `"series":5,"series_finished":0,"rows":[]`)
+			assert.Contains(t, stdout, `"series":8,"series_finished":0,"rows":[]`)
 		},
 		"text": func(t *testing.T, stdout string) {
 			assert.Contains(t, stdout,
-				"\ninterrupted: 0 of 5 series finished; the others have no verdict\n")
+				"\ninterrupted: 0 of 8 series finished; the others have no verdict\n")
 			assert.NotContains(t, stdout, "VERDICT", "there is nothing to put into the table")
 		},
 	} {

@@ -35,8 +35,8 @@ func TestOriginsOfTargets(t *testing.T) {
 		notPublished        = "from " + ours + ", not from a published table"
 	)
 	want := map[string][]Origin{
-		"demers1":    {Published, independent},
-		"demers2":    {Published, independent},
+		"demers1":    {Published, PaperFormula, independent},
+		"demers2":    {Published, PaperFormula, independent},
 		"demers3":    {Published, independent},
 		"demers45":   {Published, Derived, independent},
 		"rounds":     {PaperFormula, Derived, independent},

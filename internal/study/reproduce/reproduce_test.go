@@ -166,14 +166,14 @@ func TestReproductionInterrupted(t *testing.T) {
 	table, err := Lookup("demers1", Options{Seed: 1, Quick: true, Workers: 1})
 	require.NoError(t, err)
 	r, err := table.Run(ctx, func(done, total int, _ float64) {
-		assert.Equal(t, 120, total)
+		assert.Equal(t, 180, total)
 		if done == 60 {
 			stop()
 		}
 	})
 	require.NoError(t, err)
 	assert.True(t, r.Interrupted)
-	assert.Equal(t, []int{1, 2}, []int{r.Finished, r.Series})
+	assert.Equal(t, []int{1, 3}, []int{r.Finished, r.Series})
 	for _, row := range r.Rows {
 		assert.Equal(t, "k=1", row.Case, "only the series that was finished")
 	}

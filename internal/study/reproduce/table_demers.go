@@ -1,6 +1,8 @@
 package reproduce
 
 import (
+	"fmt"
+	"math"
 	"strconv"
 	"strings"
 )
@@ -23,25 +25,27 @@ const (
 // demers1, demers2 and demers3 reproduce tables 1 to 3 of the paper. See demers for the layout of the numbers.
 func demers1(quick bool) Table {
 	t := Table{Name: "demers1", Title: "rumor mongering: push, feedback, counter", Source: "table 1"}
-	return demers(quick, t, "--param mode=push", unresolvedMean, [][2]string{
+	t = demers(quick, t, "--param mode=push", unresolvedMean, [][2]string{
 		{"0.18   1.7 11.0 16.8", "0.1747±.0007   1.744±.002 9.80  16.79±.06"},
 		{"0.037  3.3 12.1 16.9", "0.0367±.0003   3.300±.002 9.96  16.98±.05"},
 		{"0.011  4.5 12.5 17.4", "0.0107±.0002   4.534±.002 10.03 17.30±.05"},
 		{"0.0036 5.6 12.7 17.5", "0.00351±.0001  5.637±.002 10.06 17.55±.05"},
 		{"0.0012 6.7 12.8 17.7", "0.00125±.00005 6.681±.002 10.07 17.67±.05"},
 	})
+	return withContinuousTime(quick, t, true)
 }
 
 func demers2(quick bool) Table {
 	const params = "--param mode=push --param feedback=false --param stop=coin"
 	t := Table{Name: "demers2", Title: "rumor mongering: push, blind, coin", Source: "table 2"}
-	return demers(quick, t, params, unresolvedMean, [][2]string{
+	t = demers(quick, t, params, unresolvedMean, [][2]string{
 		{"0.96  0.04 19   38", "0.9592±.0009 0.0408±.0009 20.4±.5 39.8±.9"},
 		{"0.20  1.6  17   33", "0.2042±.0013 1.592±.004   15.7    32.9±.2"},
 		{"0.060 2.8  15   32", "0.0601±.001  2.822±.005   13.4    31.7±.2"},
 		{"0.021 3.9  14.1 32", "0.0204±.001  3.917±.007   12.4    32.3±.2"},
 		{"0.008 4.9  13.8 32", "0.0070±.0001 4.965±.007   11.8    32.5±.3"},
 	})
+	return withContinuousTime(quick, t, false)
 }
 
 func demers3(quick bool) Table {
@@ -93,4 +97,42 @@ func demers(quick bool, t Table, params, explanation string, rows [][2]string) T
 	t.Setting = demersSetting
 	t.series = []series{s}
 	return t
+}
+
+// withContinuousTime adds a series without rounds, in which all timing has its defaults. Its targets are from the
+// paper's differential equations, which assume a coin instead of a counter.
+func withContinuousTime(quick bool, t Table, hasFeedback bool) Table {
+	s := series{
+		args: fmt.Sprintf("full -n 1000 --protocol rumor --param feedback=%t --param stop=coin --param k=* "+
+			"--metrics residue", hasFeedback),
+		runs: pick(quick, 60, 500),
+	}
+
+	formula := pick(hasFeedback, "s = e^(-(k+1)(1-s))", "s = e^(-k(1-s))")
+	for _, pushes := range pick(quick, []int{2}, []int{2, 3, 4}) { // the mean pushes of a node that has the update
+		k := strconv.Itoa(pick(hasFeedback, pushes-1, pushes)) // with feedback, a useful push tosses no coin
+		residue := figure{
+			Quantity: "s",
+			measured: "residue",
+			Paper:    computed(residueAfter(pushes)),
+			Origin:   PaperFormula,
+			Formula:  formula,
+		}
+		s.points = append(s.points, point{value: k, name: "async k=" + k, figures: []figure{residue}})
+	}
+
+	t.Source += "; for async, the equations of section 1.4"
+	t.Setting += ". async: continuous time, with a coin"
+	t.series = append(t.series, s)
+	return t
+}
+
+// residueAfter returns the fraction s of the sites that an update misses if each site that has it pushes it so many
+// times on average. It finds the least root of s = e^(-pushes (1-s)) by fixed-point iteration.
+func residueAfter(pushes int) float64 {
+	s := 0.0
+	for range 100 {
+		s = math.Exp(-float64(pushes) * (1 - s))
+	}
+	return s
 }
