@@ -128,14 +128,17 @@ func (s sample) couldBeKeys() bool {
 // subjects twice.
 func (s sample) isUnique() bool { return 10*s.distinct >= 9*len(s.cells) }
 
-// integers returns the cells as numbers, or nil unless all cells are unsigned integers.
-func (s sample) integers() []uint64 {
-	numbers := make([]uint64, len(s.cells))
-	for i, cell := range s.cells {
-		var err error
-		if numbers[i], err = strconv.ParseUint(cell, 10, 64); err != nil {
+// integers returns the cells as numbers, without the missing ones. It returns nil unless all are unsigned integers.
+func (s sample) integers() (numbers []uint64) {
+	for _, cell := range s.cells {
+		if isMissing(cell) {
+			continue
+		}
+		number, err := strconv.ParseUint(cell, 10, 64)
+		if err != nil {
 			return nil
 		}
+		numbers = append(numbers, number)
 	}
 	return numbers
 }

@@ -62,7 +62,12 @@ func Read(in io.Reader, label string) (File, error) {
 			return File{}, err
 		}
 	}
-	return b.finish(rows.Preamble)
+
+	file, err := b.finish(rows.Preamble)
+	if err != nil && b.incomplete.rows > 0 { // the rows that were left out may be the cause
+		err = fmt.Errorf("%w; %s", err, b.describeIncomplete())
+	}
+	return file, err
 }
 
 // builder collects the rows of a table.
@@ -74,6 +79,8 @@ type builder struct {
 	table  dataset.Table
 	labels []string    // the label of each class, as canonicalLabel returns it
 	marks  table.Marks // the decimal marks of the numbers
+
+	incomplete incompleteRows
 }
 
 func (b *builder) add(row table.Row) error {
@@ -86,47 +93,58 @@ func (b *builder) add(row table.Row) error {
 		return problem.Usagef("line %d has %s, but the table has %d", row.Line, text.Amount(count, "column"),
 			b.width).WithHint("each row needs a cell for every column; quote a cell that contains the separator")
 	}
+
+	if err := b.checkNumbers(row); err != nil {
+		return err
+	}
+	if missing := b.missingColumns(row); missing != nil {
+		b.incomplete.add(missing)
+		return nil
+	}
 	if len(b.table.Values)+b.table.Features > dataset.MaxCells {
 		return problem.Usagef("line %d: the table has more than %s numbers", row.Line,
 			text.Thousands(dataset.MaxCells)).WithHint(sampleHint)
 	}
 
 	for i, column := range b.features {
-		cell := row.Cells[column]
-		if b.roles[column] == categorical {
-			category := b.categories[i].number(cell)
-			b.table.Values = append(b.table.Values, float64(category))
-			continue
-		}
-		if err := b.addNumericFeature(row.Line, column, cell); err != nil {
-			return err
-		}
+		b.table.Values = append(b.table.Values, b.valueOf(i, row.Cells[column]))
 	}
 	return b.addLabel(row.Line, row.Cells[b.label])
 }
 
-func (b *builder) addNumericFeature(line, column int, cell string) error {
-	x, isNumeric := parseFeature(cell)
-	switch {
-	case isNumeric && math.Abs(x) <= dataset.MaxValue:
-		b.marks.Add(line, cell)
-		b.table.Values = append(b.table.Values, x)
-		return nil
-	case isNumeric:
-		return b.cellError(line, column, "%s is outside of %g to %g", quote(cell), -dataset.MaxValue,
-			dataset.MaxValue).WithHint("scale the column, or remove the row")
-	case isMissing(cell):
-		return b.missingError(line, column, cell)
+// checkNumbers refuses a row in which a numeric feature is neither a number nor missing. It also applies to a row that
+// is left out, because such a cell can show that the table was misunderstood.
+func (b *builder) checkNumbers(row table.Row) error {
+	for _, column := range b.features {
+		cell := row.Cells[column]
+		if b.roles[column] != numeric || isMissing(cell) {
+			continue
+		}
+
+		x, isNumeric := parseFeature(cell)
+		switch {
+		case !isNumeric:
+			return b.cellError(row.Line, column, "%s is not a number", quote(cell)).
+				WithHint("correct the cell, encode the column as numbers, or remove it")
+		case math.Abs(x) > dataset.MaxValue:
+			return b.cellError(row.Line, column, "%s is outside of %g to %g", quote(cell), -dataset.MaxValue,
+				dataset.MaxValue).WithHint("scale the column, or remove the row")
+		}
+		b.marks.Add(row.Line, cell)
 	}
-	return b.cellError(line, column, "%s is not a number", quote(cell)).
-		WithHint("correct the cell, encode the column as numbers, or remove it")
+	return nil
+}
+
+// valueOf returns the value of the i-th feature for a cell that checkNumbers has accepted.
+func (b *builder) valueOf(i int, cell string) float64 {
+	if b.roles[b.features[i]] == categorical {
+		return float64(b.categories[i].number(cell))
+	}
+	x, _ := parseFeature(cell)
+	return x
 }
 
 func (b *builder) addLabel(line int, cell string) error {
-	if isMissing(cell) {
-		return b.missingError(line, b.label, cell)
-	}
-
 	label := canonicalLabel(cell)
 	if !slices.Contains(b.labels, label) {
 		if len(b.labels) == 2 {
@@ -145,17 +163,12 @@ func (b *builder) cellError(line, column int, format string, args ...any) *probl
 	return problem.Usagef("line %d, %s: %s", line, b.columnName(column), fmt.Sprintf(format, args...))
 }
 
-func (b *builder) missingError(line, column int, cell string) error {
-	mark := ""
-	if cell != "" {
-		mark = " (" + quote(cell) + ")"
-	}
-	return b.cellError(line, column, "the value is missing%s", mark).WithHint("fill it in, or remove the row")
-}
-
 // finish checks the table as a whole, and makes the data set.
 func (b *builder) finish(p table.Preamble) (File, error) {
-	if len(b.labels) < 2 {
+	if len(b.labels) == 0 {
+		return File{}, problem.Usagef("no row is complete").WithHint(missingHint)
+	}
+	if len(b.labels) == 1 {
 		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),
 			b.columnName(b.label)).WithHint(b.labelHint())
 	}
@@ -178,6 +191,9 @@ func (b *builder) describe(p table.Preamble) string {
 	description := fmt.Sprintf("classes %s and %s in %s", quote(b.labels[0]), quote(b.labels[1]),
 		b.columnName(b.label))
 
+	if b.incomplete.rows > 0 {
+		description += "; " + b.describeIncomplete()
+	}
 	for _, column := range b.columns(key) {
 		description += "; " + b.columnName(column) + " identifies the rows, and is left out"
 	}

@@ -147,6 +147,32 @@ func TestHeaderOfJoinedPandasFrames(t *testing.T) {
 	}
 }
 
+func TestRowsWithMissingValuesAreLeftOut(t *testing.T) {
+	rows := tableOf("", plain)
+	want, err := Read(strings.NewReader(rows), "")
+	require.NoError(t, err)
+	for content, remark := range map[string]string{
+		"#N/A,2,0\n" + rows:                   "1 of 13 rows for a missing value, in column 1",
+		"5,2,\n" + rows:                       "1 of 13 rows for a missing value, in column 3",
+		rows + ",2,third class\n":             "1 of 13 rows for a missing value, in column 1",
+		"a,b,c\n" + rows + "1,NaN,1\n?,?,0\n": `2 of 14 rows for a missing value, most often in column 2 ("b")`,
+	} {
+		got, err := Read(strings.NewReader(content), "")
+		require.NoError(t, err, remark)
+		assert.Equal(t, want.Set, got.Set, remark)
+		assert.Contains(t, got.Description, "left out "+remark)
+	}
+}
+
+func TestAKeyMayLackAValue(t *testing.T) {
+	content := tableOf("patient_id,a,b,c\n", "%d7,%v,%d,%s") + ",1,2,0\n"
+	got, err := Read(strings.NewReader(content), "")
+	require.NoError(t, err)
+	size := got.Size()
+	assert.Equal(t, 2, size.Features)
+	assert.Equal(t, 13, size.TrainingRows+size.TestRows)
+}
+
 func TestBadTables(t *testing.T) {
 	rows := tableOf("", plain)
 	for _, c := range []struct{ content, label, want string }{
@@ -157,11 +183,12 @@ func TestBadTables(t *testing.T) {
 		{"a,b,c\n\n1,2,0\n1,x,1\n", "", `line 4, column 2 ("b"): "x" is not a number`},
 		{"1,x,0\n" + rows, "", `line 1, column 2: "x" is not a number`},
 		{"x,y,0\n" + rows, "", `line 1, column 1: "x" is not a number`},
-		{"#N/A,2,0\n" + rows, "", `line 1, column 1: the value is missing ("#N/A")`},
-		{"5,2,\n" + rows, "", "line 1, column 3: the value is missing"},
 		{"5,2,typo\n" + rows, "", `line 9, column 3: "1" is a third class, after "typo" and "0"`},
-		{rows + ",2,1\n", "", "line 13, column 1: the value is missing"},
-		{rows + "1,NaN,1\n", "", `line 13, column 2: the value is missing ("NaN")`},
+		{rows + "x,,1\n", "", `line 13, column 1: "x" is not a number`},
+		{"a,b,c\n1,,0\n2,,1\n,,1\n", "", `no row is complete; left out 3 of 3 rows for a missing value, most often in ` +
+			`column 2 ("b")`},
+		{"1,5,0\n2,6,0\n3,,1\n", "", `all rows have the class "0" in column 3; left out 1 of 3 rows`},
+		{"% a \"comment\n\n@RELATION r\n@data\n" + rows, "", "the file is in the ARFF format"},
 		{rows + "####,2,1\n", "", `line 13, column 1: "####" is not a number`},
 		{rows + "inf,2,1\n", "", `line 13, column 1: "inf" is not a number`},
 		{rows + "1e999,2,1\n", "", `line 13, column 1: "1e999" is outside of -1e+100 to 1e+100`},

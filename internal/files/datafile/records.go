@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 )
@@ -25,8 +26,19 @@ func readRecords(in io.Reader) (*records, error) {
 	}
 	dialect := table.Dialect{Separators: separators, IsComment: isComment, IsHeader: isHeader}
 	t, err := table.Read(in, dialect, maxFileSize)
-	return &records{t}, problem.AsUsage(err)
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+
+	if arffBeginning().MatchString(t.Text()) {
+		return nil, problem.Usagef("the file is in the ARFF format, which is not read").
+			WithHint("save it as CSV; usually it is enough to keep only the lines below @data")
+	}
+	return &records{t}, nil
 }
+
+// arffBeginning matches the comments and the first declaration of a file in the format of Weka and OpenML.
+var arffBeginning = lazyre.New(`(?i)^(\s*%.*\n)*\s*@relation\s`)
 
 // isComment reports whether a line is a comment. A comment begins with one or more #. Then either a space follows, or
 // the line has no separator. So a row of several cells can begin with a cell such as #N/A, #id or ####.
