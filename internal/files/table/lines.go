@@ -22,7 +22,7 @@ type Lines struct {
 
 	unread     []string // the lines that were put back
 	number     int      // the number of the last line that Next returned
-	isMarkdown bool     // the text is a Markdown table, so Next removes the outer bars and the rule below the header
+	isMarkdown bool     // the text is a Markdown table, so Next removes its markup
 }
 
 // NewLines returns the lines of a text with LF line ends.

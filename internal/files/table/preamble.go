@@ -99,11 +99,12 @@ func declaredSeparator(line string) rune {
 	return rune(sep[0])
 }
 
-// markdownRule matches the line below the header of a Markdown table, such as "|---|--:|".
-var markdownRule = lazyre.New(`^ *\|?( *:?-{2,}:? *\|)+( *:?-{2,}:? *)? *$`)
+// markdownRule matches the line below the header of a Markdown table, such as "|---|--:|:-:|". A single hyphen
+// counts only with a colon, because it also stands for a missing value.
+var markdownRule = lazyre.New(`^ *\|?( *(:?-{2,}:?|:-:?|-:) *\|)+( *(:?-{2,}:?|:-:?|-:) *)? *$`)
 
 func isMarkdownRule(line string) bool {
-	return strings.Contains(line, "--") && markdownRule().MatchString(line)
+	return strings.Contains(line, "-") && markdownRule().MatchString(line)
 }
 
 // isMarkdown reports whether the lines belong to a Markdown table. They do if one of them is the rule below a header,
@@ -126,14 +127,31 @@ func (d Dialect) isMarkdown(lines []string) bool {
 	return hasRow
 }
 
-// withoutMarkdown removes the outer bars from a row of a Markdown table. It returns "" for the rule.
+// withoutMarkdown removes the outer bars and the emphasis from a row of a Markdown table. It returns "" for the rule.
 func withoutMarkdown(line string) string {
 	if isMarkdownRule(line) {
 		return ""
 	}
 	line = strings.TrimSpace(line)
 	line = strings.TrimPrefix(line, "|")
-	return strings.TrimSuffix(line, "|")
+	line = strings.TrimSuffix(line, "|")
+	return withoutEmphasis(line)
+}
+
+// emphasis matches a cell that begins with emphasized text or with code, such as "**Oslo**" or "_90_ ms". The groups
+// are the text without the marks, and the rest of the cell. Marks within a word, as in rtt_avg, are no emphasis.
+var emphasis = lazyre.New("^ *[*_`]+([^*_` ].*?)[*_`]+( .*)?$")
+
+func withoutEmphasis(row string) string {
+	if !strings.ContainsAny(row, "*_`") {
+		return row
+	}
+
+	cells := strings.Split(row, "|")
+	for i, cell := range cells {
+		cells[i] = emphasis().ReplaceAllString(cell, "$1$2")
+	}
+	return strings.Join(cells, "|")
 }
 
 // aside matches the parts of a title in which a separator does not count: text in quotes, a trailing comment, and text
