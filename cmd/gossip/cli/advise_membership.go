@@ -28,8 +28,8 @@ import (
 const (
 	protocolAdviceFlags = "reliability crash topology degree prefer"
 	detectionGoalFlags  = "preset param detect false-alarms pause fault until scenario"
-	latencyAdviceFlags  = "latency latency-between zone-sizes rtt-matrix latency-matrix latency-unit latency-jitter " +
-		"latency-per"
+	latencyAdviceFlags  = "latency latency-between zone-sizes rtt-matrix latency-matrix latency-unit node-columns " +
+		"edge-column latency-jitter latency-per"
 )
 
 // membershipAdvice has the flags of advise --membership.

@@ -111,8 +111,11 @@ semicolons, tabs or spaces separate the cells. The labels are optional:
   iad,91,0,150
   nrt,231,149,0
 
-The lower triangle alone works as well, and so does a list with the columns from, to and time. Numbers are
-milliseconds, unless they have a unit (0.09s), the header names one, as in "rtt (s)", or --latency-unit is given.
+The lower triangle alone works as well, and so does a list with the columns from, to and time. Repeated pairs
+are averaged. --node-columns and --edge-column choose the columns of a list, unless the topology is a file.
+
+Numbers are milliseconds, unless they have a unit (0.09s), the header names one, as in "rtt (s)", or
+--latency-unit is given.
 
 Rows with names are the nodes of the same names in a graph file, or else regions. Regions are equal in size
 unless --zone-sizes 150,100,50 is given. Rows without names are the nodes in order, or the zones if there are

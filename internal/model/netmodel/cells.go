@@ -185,11 +185,14 @@ func (f timeFormat) parse(line int, cell string) (time.Duration, error) {
 // is the first of these that exists:
 //
 //  1. the unit that the format has already,
-//  2. the unit at the end of the title, as in "rtt (s)" or "rtt_us",
+//  2. the unit at the end of the title, as in "rtt (s)", "rtt_us" or "rtt_us_avg",
 //  3. a unit in the lines above the header,
 //  4. milliseconds.
 func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) })
+	words = slices.DeleteFunc(words, func(word string) bool {
+		return slices.Contains([]string{"avg", "mean", "median", "min", "max"}, word)
+	})
 	if f.unit == 0 && len(words) > 0 {
 		last := words[len(words)-1]
 		if slices.Contains([]string{"km", "mi", "miles", "distance", "minutes", "hours", "hops"}, last) {

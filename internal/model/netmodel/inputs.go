@@ -19,6 +19,10 @@ import (
 type Inputs struct {
 	Matrix *Matrix // set by Read; nil if no flag names one
 
+	// Columns chooses the columns of the file, if it is a list. Set it before Read. Its flags are not among the Rows,
+	// because they also serve graph files.
+	Columns Columns
+
 	latencyPath, rttPath string        // the values of --latency-matrix and --rtt-matrix
 	unit                 time.Duration // the value of --latency-unit; 0 if it is not given
 	zoneSizes            ZoneSizes
@@ -104,6 +108,8 @@ func (in *Inputs) Settings() (given []Setting) {
 	all := []Setting{
 		{LatencyMatrixFlag, in.latencyPath},
 		{RTTMatrixFlag, in.rttPath},
+		{"node-columns", in.Columns.Places},
+		{"edge-column", in.Columns.Time},
 		{"latency-unit", formatUnit(in.unit)},
 		{"zone-sizes", in.zoneSizes.text},
 	}
@@ -115,6 +121,9 @@ func (in *Inputs) Settings() (given []Setting) {
 	}
 	return given
 }
+
+// HasFile reports whether a flag names a file with times.
+func (in *Inputs) HasFile() bool { return in.latencyPath != "" || in.rttPath != "" }
 
 // matrixFlag returns the flag that names the matrix file, and the path of the file. The path is "" without a matrix.
 func (in *Inputs) matrixFlag() (flag, path string) {
@@ -152,7 +161,7 @@ func (in *Inputs) Read() error {
 	}
 	defer file.Close()
 
-	if in.Matrix, err = ReadMatrix(file, in.unit); err != nil {
+	if in.Matrix, err = ReadMatrix(file, in.unit, in.Columns); err != nil {
 		return in.matrixError(cmp.Or(problem.HintOf(err), hint), "%v", err)
 	}
 	return nil

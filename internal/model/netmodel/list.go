@@ -3,57 +3,12 @@ package netmodel
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
+	"time"
 
-	"gossip/internal/base/lazyre"
+	"gossip/internal/base/text"
 	"gossip/internal/files/table"
 )
-
-// A list is a table with two places and a time on each line. These patterns match the titles of its columns.
-var (
-	fromTitle = lazyre.New(`(?i)^(from|source|src|origin|sender)(\PL|$)`)
-	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
-	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
-
-	// sideTitle matches the title of a column with a statistic or a timestamp, such as rtt_max. If timeTitle matches
-	// several columns, those that sideTitle matches too are ruled out.
-	sideTitle = lazyre.New(`(?i)^time$|min|max|std|dev|jitter|count|loss|sent|received|stamp`)
-)
-
-// keepListColumns reduces a list to the columns from, to and time, in this order. The header must have exactly one
-// title for each of the three. Any other table is returned as it is.
-func keepListColumns(lines []table.Row) []table.Row {
-	header := lines[0].Cells
-	from := columnsMatching(header, fromTitle())
-	to := columnsMatching(header, toTitle())
-	times := columnsMatching(header, timeTitle())
-	if len(times) > 1 {
-		times = slices.DeleteFunc(times, func(i int) bool { return sideTitle().MatchString(header[i]) })
-	}
-	if len(from) != 1 || len(to) != 1 || len(times) != 1 {
-		return lines
-	}
-
-	for i, l := range lines {
-		if len(l.Cells) == len(header) {
-			lines[i].Cells = []string{l.Cells[from[0]], l.Cells[to[0]], l.Cells[times[0]]}
-		} else {
-			lines[i].Cells = nil // readPairs refuses this line
-		}
-	}
-	return lines
-}
-
-// columnsMatching returns the indexes of the cells of a header that match a title.
-func columnsMatching(header []string, title *regexp.Regexp) (columns []int) {
-	for i, cell := range header {
-		if title.MatchString(cell) {
-			columns = append(columns, i)
-		}
-	}
-	return columns
-}
 
 // hasListHeader reports whether a line names the columns of a list.
 func hasListHeader(first table.Row) bool {
@@ -61,15 +16,12 @@ func hasListHeader(first table.Row) bool {
 }
 
 // isList returns true if a table is a list, and false if it is a matrix. It returns an error if the table could be
-// either. A list with more than three columns is an error too: keepListColumns has failed to reduce it.
+// either. A list with more than three columns is an error too: findListColumns has not found its columns.
 func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
 	last := lines[len(lines)-1].Cells
 	if len(header) > 3 && looksLikeWideList(lines) {
-		return false, table.Hinted("begin the list with a header in which the two places have the titles from and to, "+
-			"the time has the title rtt or latency, and the other columns have titles such as a and b",
-			"a list needs exactly one column of times and two of places, but line %d does not say which of its %d "+
-				"columns these are", lines[0].Line, len(header))
+		return false, unknownColumnsError(lines[0])
 	}
 
 	if len(header) != 3 || len(last) != 3 {
@@ -143,20 +95,33 @@ func hasShortestDiagonal(square []table.Row) bool {
 	return true
 }
 
-// readList reads lines with two places and a time.
-func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
-	first := lines[0]
-	hasTitles := isLabel(first.Cells[2])
-	if !hasTitles {
-		return readPairs(lines, format, "")
+// readList reads a list that has its places and times in the given columns.
+func readList(lines []table.Row, columns listColumns, format timeFormat) (*Matrix, error) {
+	remark := columns.remark(lines[0])
+	lines = columns.keep(lines)
+
+	title := ""
+	if cell := lines[0].Cells[2]; isLabel(cell) { // the first line is a header
+		title = cell
+		lines = lines[1:]
 	}
 
+	m, err := readPairs(lines, format, title)
+	if err == nil && remark != "" {
+		m.remarks = slices.Insert(m.remarks, 0, remark)
+	}
+	return m, err
+}
+
+// checkThirdColumn refuses a list of three columns whose header has the title of the times in another column.
+func checkThirdColumn(first table.Row) error {
+	hasTitles := isLabel(first.Cells[2])
 	hasMisplacedTimes := slices.ContainsFunc(first.Cells[:2], timeTitle().MatchString) && !hasListHeader(first)
-	if hasMisplacedTimes {
-		return nil, errors.New("the times of a list must be in the third column, unless the two others " +
+	if hasTitles && hasMisplacedTimes {
+		return table.Hinted(columnsHint, "the times of a list must be in the third column, unless the two others "+
 			"have the titles from and to")
 	}
-	return readPairs(lines[1:], format, first.Cells[2])
+	return nil
 }
 
 // readPairs reads rows of two places and a time. title is the title of the times, which may name their unit.
@@ -178,19 +143,37 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 		return nil, err
 	}
 
+	return m, m.setMeans(lines, format)
+}
+
+// setMeans gives each direction of a pair the mean of its times in the lines. Gaps do not count.
+func (m *Matrix) setMeans(lines []table.Row, format timeFormat) error {
+	repeats := make(map[[2]int32]int) // how many times a direction has in addition to its first
 	for _, l := range lines {
+		latency, err := format.parse(l.Line, l.Cells[2])
+		if err != nil {
+			return atPair(l, err)
+		}
+
 		from, _ := m.row(l.Cells[0])
 		to, _ := m.row(l.Cells[1])
-		entry := &m.times[from][to]
-		if *entry != gap {
-			return nil, atPair(l, table.Hinted("keep one time for each direction, such as the mean",
-				"the time from %s to %s is given twice", quoted(l.Cells[0]), quoted(l.Cells[1])))
-		}
-		if *entry, err = format.parse(l.Line, l.Cells[2]); err != nil {
-			return nil, atPair(l, err)
+		switch sum := &m.times[from][to]; {
+		case latency == gap:
+		case *sum == gap:
+			*sum = latency
+		default:
+			*sum += latency // maxListLines times of link.MaxLatency do not overflow
+			repeats[[2]int32{from, to}]++
 		}
 	}
-	return m, nil
+
+	for pair, count := range repeats {
+		m.times[pair[0]][pair[1]] /= time.Duration(1 + count)
+	}
+	if len(repeats) > 0 {
+		m.remarks = append(m.remarks, "averaged the times of "+text.Amount(len(repeats), "repeated pair"))
+	}
+	return nil
 }
 
 // atPair says in an error where the row is: by its line number, or by its two places if it is from JSON, and so has no

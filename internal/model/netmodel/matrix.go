@@ -33,12 +33,15 @@ type Matrix struct {
 
 	times [][]time.Duration // times[a][b] is the time from place a to place b, or gap
 	rowOf map[string]int32  // the row of each label, by labelKey; made at the first use
+
+	remarks []string // what the user should know about how the file was read
 }
 
 // ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, a list with the
 // columns from, to and time, or nested objects in JSON. Numbers without a unit have the given unit. If the given
-// unit is 0, they have the unit that the header names, or else milliseconds.
-func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
+// unit is 0, they have the unit that the header names, or else milliseconds. If columns are given, the file must be a
+// list.
+func ReadMatrix(r io.Reader, unit time.Duration, columns Columns) (*Matrix, error) {
 	t, err := table.Read(r, matrixDialect(), maxFileSize)
 	if err != nil {
 		return nil, err
@@ -46,11 +49,14 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 
 	var m *Matrix
 	format := timeFormat{unit: unit, marks: new(table.Marks)}
-	if jsonBeginning().MatchString(t.Text()) {
+	switch isJSON := jsonBeginning().MatchString(t.Text()); {
+	case isJSON && columns.areGiven():
+		err = table.Hinted("omit --node-columns and --edge-column", "the file is JSON, and has no columns to choose")
+	case isJSON:
 		m, err = readJSON([]byte(t.Text()), format)
-	} else {
+	default:
 		format.preamble = t.Titles
-		m, err = readTable(t, format)
+		m, err = readTable(t, format, columns)
 	}
 	if err != nil {
 		return nil, err
@@ -71,7 +77,7 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 }
 
 // readTable reads a matrix or a list.
-func readTable(t *table.Table, format timeFormat) (*Matrix, error) {
+func readTable(t *table.Table, format timeFormat, given Columns) (*Matrix, error) {
 	lines, err := readLines(t)
 	if err != nil {
 		return nil, err
@@ -81,15 +87,27 @@ func readTable(t *table.Table, format timeFormat) (*Matrix, error) {
 		return nil, errors.New("the file has no times")
 	}
 
-	lines = keepListColumns(lines)
+	columns, found, err := findListColumns(lines, given)
+	switch {
+	case err != nil:
+		return nil, err
+	case found:
+		return readList(lines, columns, format)
+	case given.areGiven():
+		return nil, unknownColumnsError(lines[0])
+	}
+
 	hasListForm, err := isList(lines)
 	if err != nil {
 		return nil, err
 	}
-	if hasListForm {
-		return readList(lines, format)
+	if !hasListForm {
+		return readGrid(lines, format)
 	}
-	return readGrid(lines, format)
+	if err := checkThirdColumn(lines[0]); err != nil {
+		return nil, err
+	}
+	return readList(lines, plainColumns(), format)
 }
 
 // newMatrix returns a matrix of gaps.

@@ -28,7 +28,7 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	used = slices.Compact(used)
 	table := &link.Table{Source: flag + " " + path, Regions: times.among(used, r.Placement.rowOf)}
 
-	notes := []string{r.Placement.how}
+	notes := append(slices.Clone(in.Matrix.remarks), r.Placement.how)
 	measured, gaps := measuredAndMissing(table.Regions.Times)
 	for i, row := range table.Regions.Times {
 		table.Longest = max(table.Longest, row[i]) // the time within a region, which measured does not include

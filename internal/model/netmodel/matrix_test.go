@@ -49,6 +49,8 @@ func matrixFiles() map[string][2]string {
 		"without index":   {"0,1,2\n0,90,230\n91,0,150\n231,149,0\n", "0|1|2" + times},
 		"Markdown": {"| | fra | iad | nrt |\n|---|--:|---|---|\n| fra | - | 90 | 230 |\n| iad | 91 | - | 150 |\n" +
 			"| nrt | 231 | 149 | - |\n", named},
+		"bold labels": {"| **RTT** (s) | a_1 | __b__ |\n|--|--|--|\n| **a_1** | | *5* ms |\n| b | .006 | |\n",
+			"a_1|b: - 5 / 6 -"},
 		"Windows":                {"\ufeff,fra,iad,nrt\r\n\r\nfra,0,90,230\r\niad,91,0,150\r\nnrt,231,149,0\r\n,,,\r\n", named},
 		"trailing commas":        {"0,90,230,\n91,0,150,\n231,149,0,\n", times},
 		"units":                  {"- 90 ms 0.23s\n91ms - 150000us\n231 149 -\n", times},
@@ -82,12 +84,12 @@ func matrixFiles() map[string][2]string {
 
 func TestMatrixFormats(t *testing.T) {
 	for name, tc := range matrixFiles() {
-		m, err := ReadMatrix(strings.NewReader(tc[0]), 0)
+		m, err := ReadMatrix(strings.NewReader(tc[0]), 0, Columns{})
 		if assert.NoError(t, err, name) {
 			assert.Equal(t, tc[1], show(m), name)
 		}
 	}
-	m, err := ReadMatrix(strings.NewReader("0 0.17\n2ms 0\n"), time.Second)
+	m, err := ReadMatrix(strings.NewReader("0 0.17\n2ms 0\n"), time.Second, Columns{})
 	require.NoError(t, err)
 	assert.Equal(t, ": - 170 / 2 -", show(m), "a unit in a cell takes precedence")
 }
@@ -101,7 +103,7 @@ func TestAListMayHaveMoreLinesThanAMatrix(t *testing.T) {
 			fmt.Fprintf(&list, "P%d,P%d,3,40,38\n", b, a)
 		}
 	}
-	m, err := ReadMatrix(strings.NewReader(list.String()), 0)
+	m, err := ReadMatrix(strings.NewReader(list.String()), 0, Columns{})
 	require.NoError(t, err)
 	assert.Equal(t, places, m.Size)
 	assert.Equal(t, 40*ms, m.times[places-2][places-1])
@@ -112,7 +114,7 @@ func TestAMatrixMayBeCompressed(t *testing.T) {
 	zip := gzip.NewWriter(&file)
 	_, err := zip.Write([]byte("0 5\n<NA> 0\n"))
 	require.NoError(t, errors.Join(err, zip.Close()))
-	m, err := ReadMatrix(&file, 0)
+	m, err := ReadMatrix(&file, 0, Columns{})
 	require.NoError(t, err)
 	assert.Equal(t, ": - 5 / - -", show(m))
 }
@@ -146,13 +148,12 @@ func TestBadMatrices(t *testing.T) {
 		"0\t1,200\n1,200\t0\n":                      `the comma of "1,200" in line 1 can mark thousands or decimals`,
 		"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR":       "the file is not text",
 		"a\nb\n":                                    "the file has only one column",
-		"a b 1\na b 2\n":                            `line 2: the time from "a" to "b" is given twice`,
 		"from,to,rtt\na,b\n":                        "line 2: a list needs two places and a time",
 		"\"a,b\n1,2\n":                              "line 1: a quotation mark is misplaced or not closed",
 		strings.Repeat("1\n", 5000):                 "line 4098: a matrix can have at most 4096 rows",
 		strings.Repeat("1", (table.MaxLine+8192)+1): "line 1 is longer than the limit of 16 MiB",
 	} {
-		_, err := ReadMatrix(strings.NewReader(content), 0)
+		_, err := ReadMatrix(strings.NewReader(content), 0, Columns{})
 		assert.ErrorContains(t, err, want, "%.60q", content)
 	}
 }
@@ -162,7 +163,7 @@ func FuzzReadMatrix(f *testing.F) {
 		f.Add(tc[0])
 	}
 	f.Fuzz(func(t *testing.T, content string) {
-		m, err := ReadMatrix(strings.NewReader(content), 0)
+		m, err := ReadMatrix(strings.NewReader(content), 0, Columns{})
 		if err != nil {
 			return
 		}

@@ -37,6 +37,8 @@ func TestAllReadersAgree(t *testing.T) {
 		"declared separator": {content: "sep=:\n" + with(",", ":")},
 		"Markdown": {content: "|" + strings.TrimSuffix(with("cy\n", "cy|\n|---|---|--:|\n|", ",", " | ",
 			"\n", "|\n|"), "|")},
+		"Markdown with emphasis": {content: with("from,to,latency\n", "**from** | _to_ | `latency`\n:-:|:-|-:\n",
+			"1230.5", "***1230.5***", ",", " | ")},
 		"titles":             {content: "Links (Europe, 2026),,\n,,\n" + plain},
 		"title with a comma": {content: "Links, Europe\n\n" + with(",", ";")},
 		"German":             {content: with(",", ";", "1230.5", "1.230,5")},
@@ -52,7 +54,7 @@ func TestAllReadersAgree(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			graph, graphErr := loadGraph(t, c.content)
-			matrix, matrixErr := ReadMatrix(strings.NewReader(c.content), 0)
+			matrix, matrixErr := ReadMatrix(strings.NewReader(c.content), 0, Columns{})
 			data, dataErr := datafile.Read(strings.NewReader(c.content), "1")
 			if c.refusal != "" {
 				for _, err := range []error{graphErr, matrixErr, dataErr} {
@@ -85,7 +87,7 @@ func TestABadLatencyIsNamedWithItsLine(t *testing.T) {
 func TestATitleMayNameTheUnit(t *testing.T) {
 	for title, want := range map[string]time.Duration{"RTT (s)": 2 * time.Second,
 		"RTT in the US": 2 * time.Millisecond} {
-		m, err := ReadMatrix(strings.NewReader(title+"\n,a,b\na,,2\nb,2,\n"), 0)
+		m, err := ReadMatrix(strings.NewReader(title+"\n,a,b\na,,2\nb,2,\n"), 0, Columns{})
 		require.NoError(t, err)
 		assert.Equal(t, want, m.times[0][1], title)
 	}

@@ -23,16 +23,21 @@ type networkInputs struct {
 
 // readNetwork reads the matrix. Without -n, the matrix or the sizes of the zones decide the number of nodes.
 func (s *Scenario) readNetwork() error {
+	kind := ""
+	if len(s.Topology) > 0 {
+		kind = spellTopology(s.Topology[0])
+	}
+
+	// The column flags apply to the topology file if there is one, and otherwise to the file with the latencies.
+	if kind != topology.File && s.network.HasFile() {
+		s.network.Columns = netmodel.Columns{Places: s.graphOptions.NodeColumns, Time: s.graphOptions.EdgeColumn}
+	}
 	if !s.merging {
 		if err := s.network.Read(); err != nil {
 			return err
 		}
 	}
 
-	kind := ""
-	if len(s.Topology) > 0 {
-		kind = spellTopology(s.Topology[0])
-	}
 	if n := s.network.Nodes(kind); n > 0 {
 		s.SetDefaultNodes(n)
 	}

@@ -112,19 +112,27 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		},
 		{
 			Name: "node-columns",
-			Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
-				"like 2,3, or their keys in JSON (default: detected)",
+			Help: "the two `columns` that have the nodes in the topology file, or else in a list of latencies, " +
+				"by title or number, like 2,3, or their keys in a JSON graph (default: detected)",
 			Var:     flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone),
 			Example: "2,1",
-			For:     withTopology,
+			For:     withTopology | settings.Advise,
+			In: []settings.Override{{
+				For:  settings.Advise,
+				Help: "the two `columns` that have the places in a list of latencies, like 2,3 (default: detected)",
+			}},
 		},
 		{
 			Name: "edge-column",
-			Help: "`column` or attribute of the topology file that has the weights or latencies of " +
-				"the edges, by title or number, or none (default: detected)",
+			Help: "`column` or attribute that has the weights or latencies in the topology file, or else in a list " +
+				"of latencies, by title or number; none ignores those of a graph (default: detected)",
 			Var:     flags.Text(&opts.EdgeColumn, "", "a title, a number or none"),
 			Example: "none",
-			For:     withTopology,
+			For:     withTopology | settings.Advise,
+			In: []settings.Override{{
+				For:  settings.Advise,
+				Help: "`column` that has the times in a list of latencies, by title or number (default: detected)",
+			}},
 		},
 		switchRow("largest-component", "use only the largest connected component of the topology file", withTopology),
 	})

@@ -181,6 +181,9 @@ type fileGraph struct {
 func (s *Scenario) GraphOptions() topology.FileOptions {
 	opts := s.graphOptions
 	opts.LargestComponent = s.IsOn("largest-component")
+	if s.network.Columns != (netmodel.Columns{}) { // the column flags apply to a list of latencies
+		opts.NodeColumns, opts.EdgeColumn = "", ""
+	}
 	return opts
 }
 

@@ -106,8 +106,14 @@ func checkNetworkFlags(given []param.Setting) error {
 			WithHint("give a latency like 10ms, --latency world, or a table with --rtt-matrix")
 	}
 
-	hasZones := flags["zone-sizes"] != "" || flags[netmodel.RTTMatrixFlag] != "" ||
-		flags[netmodel.LatencyMatrixFlag] != ""
+	hasMatrix := flags[netmodel.RTTMatrixFlag] != "" || flags[netmodel.LatencyMatrixFlag] != ""
+	choosesColumns := flags["node-columns"] != "" || flags["edge-column"] != ""
+	if choosesColumns && !hasMatrix {
+		return problem.Usagef("--node-columns and --edge-column need a list of latencies").
+			WithHint("add --rtt-matrix FILE, or omit them")
+	}
+
+	hasZones := flags["zone-sizes"] != "" || hasMatrix
 	if flags["latency-between"] != "" && !hasZones {
 		return problem.Usagef("--latency-between needs zones").
 			WithHint("give the number of nodes in each zone, like --zone-sizes 100,100,100")
