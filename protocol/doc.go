@@ -50,6 +50,8 @@
 // The nodes of some protocols, such as those that pull, cannot tell when they are done. Such a protocol sets
 // Setup.Endless, and need not implement Behavior.Active.
 //
+// A run with --messages 0 and --until lasts until that time, so that a protocol can be measured by its own packets.
+//
 // # Synchronous rounds
 //
 // With --synchronous, each round has these steps:

@@ -112,6 +112,10 @@ func (c Config) until() time.Duration {
 	return DefaultUntil
 }
 
+// RunsIdle reports whether the run measures what the nodes do on their own: it has a time limit, but neither messages
+// nor writes. Such a run has nothing to complete, so it lasts until the limit, as long as the nodes keep acting.
+func (c Config) RunsIdle() bool { return c.Until > 0 && len(c.Messages) == 0 && len(c.Writes) == 0 }
+
 // Message is a text that a client publishes.
 type Message struct {
 	At     time.Duration // since the start of the run

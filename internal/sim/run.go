@@ -188,7 +188,7 @@ func (s *simulation) isOver() bool {
 		return false
 	case s.members.on:
 		return s.membersAreDone()
-	case s.hasPendingInput() || s.worksInCycles():
+	case s.hasPendingInput() || s.worksInCycles() || s.cfg.RunsIdle():
 		return false
 	case s.active.givesUp:
 		return s.tally.covered() || (s.isCheckDue() && s.hasGivenUp())

@@ -44,6 +44,10 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err := p.waitQuiet(ctx, len(real.accepted)); err != nil {
 		return real, err
 	}
+	if p.RunsIdle() && !p.Protocol.HasMembership() { // with a membership, awaitDetection waits for the limit
+		wait.Sleep(ctx, p.Until-time.Since(p.faultsBegan))
+		p.expired = true
+	}
 
 	after, err := p.sentTraffic(ctx)
 	if err != nil {

@@ -197,7 +197,7 @@ func (s *Scenario) runRows() []settings.Row {
 				For: settings.Run,
 				Help: "maximum `time` to wait for the network to become idle " +
 					"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
-					"(default 30s, and for crashes as long as the membership may need); with a membership and " +
+					"(default 30s, and for crashes as long as the membership may need); with " +
 					"--messages 0, the length of the run",
 			},
 		},
