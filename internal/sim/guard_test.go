@@ -26,9 +26,24 @@ type scripted struct {
 	delivered, duplicate func(e protocol.Env, from protocol.NodeID, i int)
 	fired                func(e protocol.Env)
 	receive              func(e protocol.Env, from protocol.NodeID, p protocol.Packet)
+	start                func(e protocol.Env)
+	measure              func(e protocol.Env) float64
 	interval             time.Duration
 	isActive, isEndless  bool
 	prepare              func(s *scripted) // may change the others for one Setup
+}
+
+func (s scripted) Start(e protocol.Env) {
+	if s.start != nil {
+		s.start(e)
+	}
+}
+
+func (s scripted) Measure(o protocol.Oracle, _ string) float64 {
+	if s.measure == nil {
+		return math.NaN()
+	}
+	return s.measure(o)
 }
 
 func (s scripted) Delivered(e protocol.Env, from protocol.NodeID, i int) {
@@ -62,9 +77,15 @@ var (
 
 // run spreads one message along a line of five nodes.
 func (s scripted) run(t *testing.T) (Result, error) {
+	return s.runWith(t, Config{Messages: []Message{{Origin: 1}}})
+}
+
+// runWith makes a run on a line of five nodes.
+func (s scripted) runWith(t *testing.T, cfg Config) (Result, error) {
 	trials.Clear()
 	row, err := declare.Added(protocol.Protocol{
 		Name: "mine", Kinds: []*protocol.Kind{numberKind, wordKind, listKind},
+		Metrics: []protocol.Metric{{Name: "value"}},
 		Prepare: func(protocol.Values) (protocol.Setup, error) {
 			own := s
 			if s.prepare != nil {
@@ -75,8 +96,9 @@ func (s scripted) run(t *testing.T) (Result, error) {
 		},
 	})
 	require.NoError(t, err)
-	cfg := Config{Messages: []Message{{Origin: 1}}}
-	cfg.Network.Latency = link.Uniform(time.Second, time.Second)
+	if !cfg.Rounds.Synchronous {
+		cfg.Network.Latency = link.Uniform(time.Second, time.Second)
+	}
 	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
 	require.NoError(t, err)
 	cfg.Graph, err = topology.Generate(topology.Spec{Kind: "line", N: 5})
@@ -147,6 +169,58 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		_, err := s.run(t)
 		assert.ErrorContains(t, err, want)
 		assert.Regexp(t, "^protocol mine ", err, want)
+	}
+}
+
+func TestGlobalVariablesAreNamed(t *testing.T) {
+	// Each protocol but the last gives the same results in all runs that follow each other.
+	drawn := make(map[protocol.NodeID]float64)
+	draw := func(e protocol.Env) { drawn[e.ID()] = e.Rand().Float64() }
+	started := make(map[protocol.NodeID]bool)
+	starts := 0.0
+	for name, s := range map[string]scripted{
+		"a metric reads what each run resets": {start: draw, measure: func(protocol.Env) float64 { return drawn[1] }},
+		"a node reads what each run resets": {start: draw, delivered: func(e protocol.Env, from protocol.NodeID, i int) {
+			if drawn[e.ID()] > 0.3 {
+				e.Flood(from, i)
+			}
+		}},
+		"a metric reads a set": {
+			start:   func(e protocol.Env) { started[e.ID()] = true },
+			measure: func(protocol.Env) float64 { return float64(len(started)) },
+		},
+		"a metric reads a counter": {
+			start:   func(protocol.Env) { starts++ },
+			measure: func(protocol.Env) float64 { return starts },
+		},
+	} {
+		_, err := s.run(t)
+		assert.ErrorContains(t, err, "protocol mine shares state between nodes", name)
+	}
+
+	_, err := scripted{measure: func(e protocol.Env) float64 { return e.Now().Seconds() }}.run(t)
+	assert.NoError(t, err, "a metric may read the clock")
+}
+
+func TestARunWithoutMessagesLastsUntilItsLimit(t *testing.T) {
+	const period = 2 * time.Second
+	wait := func(e protocol.Env) { e.SetTimer(0, e.Now()+period) }
+	s := scripted{start: wait, interval: period}
+	s.fired = func(e protocol.Env) {
+		e.Send(e.Peers().At(0), protocol.Packet{Kind: numberKind, Body: 1.0})
+		wait(e)
+	}
+
+	for _, s.isEndless = range []bool{false, true} {
+		for _, synchronous := range []bool{false, true} {
+			cfg := Config{Until: 30 * time.Second}
+			cfg.Rounds.Synchronous = synchronous
+			r, err := s.runWith(t, cfg)
+			require.NoError(t, err)
+			assert.Equal(t, trace.Expired, r.End)
+			packets, _ := r.Value("messages")
+			assert.Equal(t, 75.0, packets, "each of 5 nodes sends in 15 periods")
+		}
 	}
 }
 

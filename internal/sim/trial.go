@@ -21,7 +21,20 @@ import (
 // checks of a guard, it detects different results for the same seed, state that nodes share, and a run that ends too
 // early.
 func Try(p *gossip.Protocol) error {
-	cfg, err := trialConfig(p)
+	trialMutex.Lock()
+	defer trialMutex.Unlock()
+
+	cfg, err := trialConfig(p, trialNodes)
+	if err != nil {
+		return err
+	}
+
+	// This run is the first, because after other runs a global set or maximum may have stopped changing.
+	interrupted, err := runPaused(cfg, func() error { return runOtherNetwork(p) })
+	if err != nil {
+		return err
+	}
+	uninterrupted, err := runPaused(cfg, func() error { return nil })
 	if err != nil {
 		return err
 	}
@@ -42,21 +55,21 @@ func Try(p *gossip.Protocol) error {
 
 	// The fourth run only had to end without an error.
 	original, repeated, withSeparateState := outcomes[0], outcomes[1], outcomes[2]
-	name := p.Info().Name
 	switch {
 	case repeated != original:
 		return &problem.Error{
-			Text: "protocol " + name + " is not deterministic: two runs with the same seed differ",
+			Text: "protocol " + p.Info().Name + " is not deterministic: two runs with the same seed differ",
 			Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map",
 		}
-	case withSeparateState != original:
-		return &problem.Error{
-			Text: "protocol " + name + " shares state between nodes, which real nodes cannot do",
-			Hint: "create all that a node changes in Setup.New, not in Prepare",
-		}
+	case withSeparateState != original, interrupted != uninterrupted:
+		return sharedStateError(p)
 	}
 	return nil
 }
+
+// trialMutex lets only one trial run at a time. Otherwise the trials for the points of a sweep would use a protocol's
+// global variables concurrently, and could crash before they report them.
+var trialMutex sync.Mutex
 
 // withSeparateSetups returns a variant of the protocol that calls Prepare once for each node, as real processes do.
 func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
@@ -78,13 +91,15 @@ func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
 	})
 }
 
-// trialRounds limits a trial, in units of RoundLength.
-const trialRounds = 100
+const (
+	trialNodes  = 40
+	trialRounds = 100 // the limit of a trial, in units of RoundLength
+)
 
 // trialConfig returns a run on a small random graph with latency and loss, in which three nodes publish two messages
 // each.
-func trialConfig(p *gossip.Protocol) (Config, error) {
-	const nodes, messages = 40, 6
+func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
+	const messages = 6
 	degree := min(max(p.Info().Degree, 6), nodes-1)
 	if p.Info().Multicasts {
 		degree = nodes - 1
@@ -135,17 +150,21 @@ func runTrial(cfg Config) (string, error) {
 
 // checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.
 func (s *simulation) checkIsDone(ctx context.Context) error {
-	const laterRounds = 10
 	deliveries := len(s.tally.deliveries)
-
-	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
-	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))
+	s.runOn(ctx)
 	if len(s.tally.deliveries) == deliveries {
 		return nil
 	}
 	return s.guard.errorf("still spreads messages when no node is Active, so runs would end too early").
 		WithHint("Active must be true while a node will send, offer or request a message\n" +
 			"announcements and requests need their Kind.Role")
+}
+
+// runOn lets the nodes continue for some rounds after the end of the run.
+func (s *simulation) runOn(ctx context.Context) {
+	const laterRounds = 10
+	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
+	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))
 }
 
 // trials maps the name and the settings of a user's protocol to a func() error that calls Try only once.
