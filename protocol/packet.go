@@ -20,6 +20,8 @@ type Kind struct {
 	// A type that implements encoding.TextAppender and encoding.TextUnmarshaler travels as that text instead, which
 	// must be one line of UTF-8. If the type has a method "Validate() error", real nodes refuse a body for which that
 	// method returns an error.
+	//
+	// The fault corrupt never changes a body, and the fault drop withholds it only if the Role is Announcement.
 	Body any
 
 	// Role says what the packet is for. It is optional.

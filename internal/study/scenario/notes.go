@@ -62,9 +62,12 @@ func (w *Sweep) noteWorkload(p Point) {
 	}
 
 	isIdle := w.isIdle(p)
+	isStatic := isIdle && !p.HasMembership()
 	switch {
-	case isIdle && !p.HasMembership():
+	case isStatic && !p.actsWithoutMessages():
 		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
+	case isStatic && s.Until == 0:
+		w.addNote("without messages, a run does not wait for the cycles of the nodes; set its length with --until")
 	case isIdle && s.Until == 0 && len(s.Faults) == 0:
 		w.addNote("without messages or faults, a run ends almost at once; set its length with --until")
 	}
@@ -86,6 +89,7 @@ func (w *Sweep) noteFaults(p Point) {
 	if p.Writes() && s.Faults.Has(fault.Corrupt) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
 	}
+	w.noteOwnPackets(p)
 
 	n := s.Topology.N
 	drawn := s.Faults.LargestDraw(n) // the most nodes that one fault draws at random
