@@ -39,7 +39,9 @@ type hyParView struct {
 
 	bridges    []gossip.NodeID // the peers whose links have joined parts of the overlay
 	nextBridge time.Duration   // the earliest time at which the node may ask for another bridge
-	root       rootElection
+
+	root          view.Election
+	announcements int // the number of changes of the root that the node has announced in this cycle
 
 	view.Partial
 }
@@ -106,7 +108,7 @@ func (h *hyParView) knows(id gossip.NodeID) bool {
 // cycles, a node could ask only its contacts. If all nodes of a line topology did so at once, the overlay would fall
 // into disconnected parts.
 func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
-	h.root.claim(e, h.cfg)
+	h.root.Start(e, &h.cfg.election)
 	h.addContacts(e)
 	h.StartCycles(e, h.cfg.interval, h.cfg.quickStart+1) // the extra cycle requests the first peer
 
@@ -157,7 +159,8 @@ func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 // cycle runs a regular cycle, as opposed to a quick one.
 func (h *hyParView) cycle(e gossip.MemberEnv) {
 	h.dropSilentMembers(e)
-	h.root.cycle(e, h.cfg)
+	h.root.Cycle(e)
+	h.announcements = 0
 	h.sendHeartbeats(e, 0)
 	if !h.lacksPeers() {
 		h.evictions = 0

@@ -13,6 +13,7 @@ type config struct {
 	activeSize, passiveSize, shuffleActive, shufflePassive, quickStart int
 	activeWalk, passiveWalk, silence                                   uint32
 	interval, reconnect                                                time.Duration
+	election                                                           view.ElectionRules
 }
 
 // shuffleLength returns the maximum number of members in a Shuffle, including the node that starts it.
@@ -75,6 +76,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		interval:       v.Duration("interval"),
 		reconnect:      v.Duration("reconnect"),
 	}
+	cfg.election = view.ElectionRules{Interval: cfg.interval, Silence: cfg.silence, Settled: settledCycles}
 
 	create := func(contacts gossip.Peers) gossip.Membership {
 		return &hyParView{

@@ -9,7 +9,7 @@ import (
 
 // PrefetchFields reads the node's own fields into the cache, for the simulator; see sim/members_prefetch.go.
 func (h *hyParView) PrefetchFields() int {
-	return h.Prefetch() + len(h.active) + len(h.asked) + h.triesLeft + int(h.root.current.ID)
+	return h.Prefetch() + len(h.active) + len(h.asked) + h.triesLeft + int(h.root.Current().ID)
 }
 
 // PrefetchLists reads into the cache the lists that the next event will need; see sim/members_prefetch.go. The event is
