@@ -79,6 +79,37 @@ func TestAConnectedHyParViewKeepsItsLinks(t *testing.T) {
 	assert.Zero(t, urgentRequests(t, cfg, 0))
 }
 
+// Exchanges outside the views would widen the distribution of the in-degrees.
+func TestReconnectionLeavesHealthySamplingAsItIs(t *testing.T) {
+	measure := func(t *testing.T, params string) (deviation, clustering float64) {
+		cfg := withFaults(t, over(t, "sampling", "rumor", params+" quick_start=0"), "random", 400, 1)
+		cfg.Settle, cfg.Until = new(40*time.Second), time.Second
+		r := run(t, cfg)
+		deviation, _ = r.Value("in_degree_sd")
+		clustering, _ = r.Value("clustering")
+		return deviation, clustering
+	}
+
+	for _, params := range []string{"size=30", "size=8", "timeout=0", "heal=15 swap=0"} {
+		t.Run(params, func(t *testing.T) {
+			wantDeviation, wantClustering := measure(t, params+" reconnect=0")
+			deviation, clustering := measure(t, params)
+			assert.InEpsilon(t, wantDeviation, deviation, 0.12)
+			assert.InEpsilon(t, wantClustering, clustering, 0.1)
+		})
+	}
+}
+
+// Without timeouts no member is lost, so only the probes can find the other side, which healing has dropped.
+func TestSamplingHealsWithoutLostMembers(t *testing.T) {
+	for reconnect, components := range map[string]float64{"0": 2, "5s": 1} {
+		protocol := over(t, "sampling", "", "size=16 heal=8 timeout=0 reconnect="+reconnect)
+		cfg := withFaults(t, protocol, "random", 60, 1, "partition 1..30 for 1m")
+		cfg.Until = 70 * time.Second
+		requireFigures(t, figures{"components": components}, run(t, cfg))
+	}
+}
+
 // Nodes 1 and 30 know each other only through their reserves: their contacts and views are dead.
 func TestTheLastSurvivorsFindEachOther(t *testing.T) {
 	for name, params := range map[string]string{"sampling": "size=4", "hyparview": "active=3 passive=4"} {

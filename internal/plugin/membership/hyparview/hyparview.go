@@ -292,7 +292,7 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 	case view.Disconnect:
 		h.receiveDisconnect(e, from)
 	case view.Ping:
-		h.answerProbe(e, from, p.List)
+		h.root.AnswerPing(e, from, p.List)
 	case view.PingFor:
 		h.ReceiveReferral(e, from, p.List)
 	case view.Ack:

@@ -81,24 +81,11 @@ func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 
 	for i, id := range members {
 		isRepeated := slices.Contains(members[:i], id)
-		if id != 0 && !isRepeated {
-			e.SendMembers(id, view.Ping,
-				gossip.MemberPacket{List: []gossip.Descriptor{h.root.Current()}, Datagram: true})
+		if !isRepeated {
+			h.root.Probe(e, id)
 		}
 	}
 	return members[0]
-}
-
-// answerProbe answers a Ping. If the Ping names a root, the node answers only if its own root differs. The prober is
-// the one that then asks for the bridge, since only the reply shows that packets arrive in both directions.
-func (h *hyParView) answerProbe(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
-	switch {
-	case len(list) == 0: // the sender verifies that this node exists
-		e.SendMembers(from, view.Ack, gossip.MemberPacket{Datagram: true})
-	case h.root.DiffersFrom(list):
-		e.SendMembers(from, view.Ack,
-			gossip.MemberPacket{List: []gossip.Descriptor{h.root.Current()}, Datagram: true})
-	}
 }
 
 // receiveAck adds the sender of an Ack to the passive view, and asks it for a bridge if it has a different root.

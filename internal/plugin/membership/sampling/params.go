@@ -16,6 +16,7 @@ type config struct {
 	push, pull                           bool
 	movesRefreshed                       bool // refresh=append: a member with a younger entry counts as newly received
 	interval, timeout, reconnect         time.Duration
+	election                             view.ElectionRules
 
 	// A node needs these buffers only while it handles one event. The nodes of an arena run on one goroutine, so they
 	// can share the buffers.
@@ -96,6 +97,12 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		reconnect:      v.Duration("reconnect"),
 		quickStart:     v.Int("quick_start"),
 		movesRefreshed: v.Choice("refresh") == "append",
+	}
+	cfg.election = view.ElectionRules{
+		Interval: cfg.interval,
+		Silence:  silentCycles,
+		Settled:  settledCycles,
+		MaxLag:   maxLag,
 	}
 	cfg.merged = make(view.List[aged], 0, cfg.size+cfg.offerSize())
 	cfg.shuffled = make(view.List[aged], 0, cfg.size)

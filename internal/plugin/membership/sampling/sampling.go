@@ -21,6 +21,7 @@ type sampling struct {
 	lastReplier gossip.NodeID          // the last partner that has replied; 0 if none has
 	timedOut    bool                   // a request has timed out since the last call of reconnect
 	isLying     bool
+	root        view.Election // see split.go
 
 	view.Partial
 }
@@ -61,6 +62,7 @@ func (s *sampling) Age(id gossip.NodeID) uint32 {
 }
 
 func (s *sampling) Join(e gossip.MemberEnv, _ bool) {
+	s.root.Start(e, &s.cfg.election)
 	contacts := e.DrawSome(s.Contacts, s.cfg.size, 0)
 	s.merge(e, 0, view.Descriptors(contacts...))
 	s.StartCycles(e, s.cfg.interval, s.cfg.quickStart)
@@ -76,6 +78,9 @@ func (s *sampling) Quit(e gossip.MemberEnv) {
 func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	if !s.Period.Due(e) {
 		return
+	}
+	if s.QuickCycles == 0 { // beats follow the clock, so a root would seem silent in quick cycles
+		s.root.Cycle(e)
 	}
 	s.SetNextCycle(e, s.cfg.interval)
 
@@ -114,45 +119,20 @@ func (s *sampling) startExchanges(e gossip.MemberEnv) {
 	}
 
 	for _, partner := range partners {
-		s.request(e, partner)
+		e.SendMembers(partner, view.Shuffle, s.withRoot(s.newRequest(e)))
 		if s.cfg.noticesSilence() && !s.asked.Has(partner) {
 			s.asked = append(s.asked, view.Entry[view.NoData]{ID: partner, Since: e.Now()})
 		}
 	}
 }
 
-// reconnect begins exchanges with members outside the view. One exchange is enough to join two parts of an overlay.
-func (s *sampling) reconnect(e gossip.MemberEnv) {
-	lost := s.NextLost()
-	probed := s.NextToProbe(e, s.IsPeer)
-	s.request(e, lost)
-	s.request(e, probed)
-	s.ReferMembers(e, lost, probed)
-
-	// After a timeout, the partner that replied last may be the only member that the node can reach.
-	if s.timedOut && !s.view.Has(s.lastReplier) {
-		s.request(e, s.lastReplier)
-	}
-	s.timedOut = false
-
-	// The node also turns to a contact if its view is empty, or if it cannot detect lost members.
-	needsContact := len(s.view) == 0 || !s.cfg.noticesSilence()
-	if needsContact && s.Contacts.Len() > 0 {
-		s.request(e, e.DrawOne(s.Contacts))
-	}
-}
-
-// request begins an exchange, unless the partner is 0.
-func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
-	if partner == 0 {
-		return
-	}
-
+// newRequest returns the packet that begins an exchange.
+func (s *sampling) newRequest(e gossip.MemberEnv) gossip.MemberPacket {
 	p := gossip.MemberPacket{Datagram: true}
 	if s.cfg.push {
 		p.List = s.offer(e)
 	}
-	e.SendMembers(partner, view.Shuffle, p)
+	return p
 }
 
 // offer returns the list that a node sends in an exchange: the node itself and random members, up to offerSize entries.
@@ -237,16 +217,16 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 		s.lastReplier = from
 	}
 	if wasLost := s.NoteHeard(e, from); wasLost {
-		s.request(e, s.NextLost()) // a partition may be over, so try another lost member
+		s.requestOutside(e, s.NextLost()) // a partition may be over, so try another lost member
 	}
 
 	switch {
 	case kind == view.Ping:
-		e.SendMembers(from, view.Ack, gossip.MemberPacket{Datagram: true})
+		s.root.AnswerPing(e, from, p.List)
 	case kind == view.PingFor:
 		s.ReceiveReferral(e, from, p.List)
-	case kind == view.Ack: // the sender has shown that it exists; see Partial.Verify
-		s.merge(e, from, view.Descriptors(from))
+	case kind == view.Ack:
+		s.receiveAck(e, from, p.List)
 	case (kind == view.Shuffle || kind == view.Shuffled) && len(p.List) <= s.cfg.offerSize():
 		s.exchange(e, from, kind, p)
 	}
@@ -260,9 +240,12 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 // That would skew the distribution of in-degrees.
 func (s *sampling) exchange(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
+	s.hearRoot(e, p)
+
 	needsReply := kind == view.Shuffle && s.cfg.pull
 	if needsReply {
-		e.SendMembers(from, view.Shuffled, gossip.MemberPacket{List: s.offer(e), Datagram: true})
+		reply := gossip.MemberPacket{List: s.offer(e), Datagram: true}
+		e.SendMembers(from, view.Shuffled, s.withRoot(reply))
 	} else {
 		// This packet completes an exchange: it is a reply, or a request in the mode push, which has no replies.
 		s.mustAge = false

@@ -23,6 +23,10 @@ type ElectionRules struct {
 	// Settled is the number of cycles for which a node's root must stay the same before the node compares its root
 	// with the roots of other nodes.
 	Settled uint32
+
+	// MaxLag, unless 0, is the number of beats by which two nodes with the same root may differ. A larger difference
+	// shows that few links or none are left between their parts, before either node has given up the root.
+	MaxLag int32
 }
 
 // Election is what a node knows of the root of its part of the overlay. Each connected part elects the node with the
@@ -122,15 +126,38 @@ func (r *Election) hasExpired(root gossip.Descriptor) bool {
 // isLaterBeat reports whether beat a is later than beat b, allowing for wraparound.
 func isLaterBeat(a, b uint32) bool { return int32(a-b) > 0 }
 
-// DiffersFrom reports whether the root of another node shows a split, and not just an election that is under way. The
-// list is that of a Ping or an Ack, whose only entry is the sender's root.
+// DiffersFrom reports whether the root of another node, or its beat, shows a split, and not just an election that is
+// under way. The list is that of a Ping or an Ack, whose only entry is the sender's root.
 func (r *Election) DiffersFrom(list []gossip.Descriptor) bool {
-	if len(list) != 1 || !r.IsSettled() {
+	if len(list) != 1 {
 		return false
 	}
+
 	other := list[0]
-	return other.ID != r.current.ID && !r.hasExpired(other)
+	if other.ID == r.current.ID {
+		lead := int32(other.Number - r.current.Number)
+		return r.rules.MaxLag > 0 && max(lead, -lead) > r.rules.MaxLag
+	}
+	return r.IsSettled() && !r.hasExpired(other)
 }
 
 // IsSettled reports whether the root has stayed the same for long enough to be compared with other roots.
 func (r *Election) IsSettled() bool { return r.stableCycles == r.rules.Settled }
+
+// Probe asks a member whether that member has a different root, unless id is 0.
+func (r *Election) Probe(e gossip.MemberEnv, id gossip.NodeID) {
+	if id != 0 {
+		e.SendMembers(id, Ping, gossip.MemberPacket{List: []gossip.Descriptor{r.current}, Datagram: true})
+	}
+}
+
+// AnswerPing answers a Ping. If the Ping names a root, the node answers only if its own root differs. The prober is
+// the one that then joins the two parts, since only the reply shows that packets arrive in both directions.
+func (r *Election) AnswerPing(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
+	switch {
+	case len(list) == 0: // the sender verifies that this node exists
+		e.SendMembers(from, Ack, gossip.MemberPacket{Datagram: true})
+	case r.DiffersFrom(list):
+		e.SendMembers(from, Ack, gossip.MemberPacket{List: []gossip.Descriptor{r.current}, Datagram: true})
+	}
+}
