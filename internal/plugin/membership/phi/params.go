@@ -57,8 +57,17 @@ other, regardless of the topology. All live members are peers.`[1:],
 	Prepare:    prepare,
 }
 
-// warmupCycles is the number of cycles after which Cassandra's initial gap changes the mean gap by less than 1 %.
-const warmupCycles = 100
+// warmupCycles returns the number of cycles after which the initial gap hardly changes the mean gap. That number grows
+// with the length and the weight of the initial gap.
+func warmupCycles(v param.Values) int {
+	const (
+		perInitialCycle = 50 // Cassandra's initial gap then changes the mean gap by less than 1 %
+		fewest          = 100
+		most            = 600 // bounds the cost; chitchat's initial gap then changes the mean gap by about 4 %
+	)
+	initialCycles := v.Int("initial_gap") * v.Int("initial_gaps")
+	return min(max(perInitialCycle*initialCycles, fewest), most)
+}
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	// The measured cost of a simulation, for each ordered pair of nodes. The last two costs arise in each cycle, once
@@ -73,7 +82,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	setup := gossip.MembershipSetup{
 		New:              func(contacts gossip.Peers) gossip.Membership { return &phi{cfg: cfg, contacts: contacts} },
 		Period:           cfg.interval,
-		SettlePeriods:    warmupCycles,
+		SettlePeriods:    warmupCycles(v),
 		SystemSize:       cassandraSize,
 		LongestDetection: cfg.longestDetection,
 		PairBytes:        pairBytes,

@@ -287,3 +287,11 @@ func TestSizesInTheRealSystems(t *testing.T) {
 	assert.Equal(t, 8+20+300*51+11*20, chitchatSize(packet(Ack, 10, 20), 300), "eleven IP fragments")
 	assert.Equal(t, 28+20, chitchatSize(packet(Ack2, 0, 10), 300))
 }
+
+func TestAHeavierInitialGapNeedsALongerWarmup(t *testing.T) {
+	cycles := map[string]int{"": 100, "phi_initial_gap=1": 100, "phi_initial_gap=4": 200, asChitchat: 600}
+	for params, want := range cycles {
+		protocol := gossiptest.NewProtocolOver(t, Membership, epidemic.AntiEntropy, params)
+		assert.Equal(t, want, protocol.SettlePeriods(), params)
+	}
+}
