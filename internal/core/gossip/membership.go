@@ -87,6 +87,9 @@ type MembershipInfo struct {
 	// OtherNames are the names of parameters in real systems. Commands accept them too.
 	OtherNames NameTable
 
+	// Notes, unless nil, is like Extension.Notes. Commands print each note after "with membership NAME, ".
+	Notes func(param.Values, Workload) []string
+
 	// Prepare derives the setup from the parameters. It is nil if the peers are fixed.
 	Prepare func(param.Values) (MembershipSetup, error)
 }

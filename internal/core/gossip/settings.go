@@ -153,14 +153,19 @@ func (p *Protocol) ParamNotes() []string {
 	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 }
 
-// Notes returns what the user should know about a run, see Extension.Notes. A run without messages has no notes.
+// Notes returns what the user should know about a run, see Extension.Notes and MembershipInfo.Notes. A run without
+// messages has no notes about its protocol.
 func (p *Protocol) Notes(w Workload) (notes []string) {
-	if p.info.Notes == nil || w.Messages == 0 {
-		return nil
+	if p.info.Notes != nil && w.Messages > 0 {
+		for _, note := range p.info.Notes(p.values, w) {
+			notes = append(notes, "with protocol "+p.info.Name+", "+note)
+		}
 	}
 
-	for _, note := range p.info.Notes(p.values, w) {
-		notes = append(notes, "with protocol "+p.info.Name+", "+note)
+	if m := p.membership; m.Notes != nil {
+		for _, note := range m.Notes(p.membershipValues.Under(m.prefix()), w) {
+			notes = append(notes, "with membership "+m.Name+", "+note)
+		}
 	}
 	return notes
 }

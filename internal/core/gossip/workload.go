@@ -2,13 +2,15 @@ package gossip
 
 import "time"
 
-// Workload describes a run for Extension.Notes.
+// Workload describes a run for Extension.Notes and MembershipInfo.Notes.
 type Workload struct {
 	Nodes    int
 	Degree   float64 // the mean number of peers
 	Messages int
 	Size     int           // the size of each text, in bytes
 	Gap      time.Duration // the mean time between two messages
+
+	Settle *time.Duration // the warm-up time that the user has chosen; nil means the default
 
 	Upload    int64 // the upload rate of the slowest node, in bytes per second; 0 means unlimited
 	Bandwidth int64 // the bandwidth of each link, in bytes per second; 0 means unlimited

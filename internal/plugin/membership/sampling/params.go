@@ -69,6 +69,7 @@ The default protocol is hybrid.`[1:],
 		view.Shuffle, view.Shuffled, view.Goodbye, view.Ping, view.Ack, view.PingFor, view.News,
 	},
 	Metrics: []gossip.Metric{liarMetric},
+	Notes:   notes,
 	Prepare: prepare,
 }
 
@@ -79,6 +80,17 @@ func refreshParam() param.Param {
 		"our choice; append is the result of appending all entries and then removing the older duplicates")
 	p.Minor = true
 	return p
+}
+
+// notes mentions the quick cycles if the user has chosen so short a warm-up that they make up most of the mixing.
+func notes(v param.Values, w gossip.Workload) []string {
+	quickCycles := v.Int("quick_start")
+	usualTime := time.Duration(quickCycles) * v.Duration("interval") // what these cycles would take in the paper
+	if w.Settle == nil || *w.Settle >= usualTime {
+		return nil
+	}
+	return []string{"nodes run their first cycles as fast as replies arrive, so the views mix sooner " +
+		"than in the paper; --param quick_start=0 turns that off"}
 }
 
 var orders = map[string]sample.Order{"rand": sample.Uniform, "head": sample.Head, "tail": sample.Tail}
