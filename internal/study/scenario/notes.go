@@ -23,6 +23,7 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 		Messages:     s.Load.Count,
 		Size:         s.Load.Size,
 		Gap:          time.Duration(s.Load.Interval),
+		Settle:       s.Settle,
 		Upload:       s.Upload.Slowest(),
 		Bandwidth:    s.Links.Bandwidth,
 		LosesPackets: s.Links.LosesPackets() || s.Faults.LosesPackets(),

@@ -32,7 +32,7 @@ type Sweep struct {
 	NetworkNotes []string // notes on what was read for the latencies, and how gaps were filled
 	PresetNotes  []string // see PresetUse.Notes
 	ParamNotes   []string // notes on the parameters that were adapted, or that the real system refuses
-	ModelNotes   []string // the entries of Notes that come from the protocol
+	ModelNotes   []string // the entries of Notes that come from the protocol or the membership
 
 	// ParamWarnings has the entries of ParamNotes that are about the values themselves, and not about an adaptation.
 	ParamWarnings []string

@@ -1,0 +1,22 @@
+package scenario
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestTheQuickStartIsNotedOnlyAfterAShortWarmup(t *testing.T) {
+	for flags, isNoted := range map[string]bool{
+		"":                                  false,
+		"--settle 0s":                       true,
+		"--settle 19s":                      true,
+		"--settle 20s":                      false,
+		"--settle 0s --param quick_start=0": false,
+	} {
+		sweep := sweepOf(t, "circular --membership sampling --messages 0 --until 1s "+flags)
+		notes := strings.Join(sweep.ModelNotes, "")
+		assert.Equal(t, isNoted, strings.Contains(notes, "quick_start=0"), flags)
+	}
+}
