@@ -100,6 +100,19 @@ func TestReconnectionLeavesHealthySamplingAsItIs(t *testing.T) {
 	}
 }
 
+func TestFoundersWithFullViewsRunNoQuickCycles(t *testing.T) {
+	for params, isSame := range map[string]bool{"size=8": true, "size=10": false} {
+		usual := withFaults(t, over(t, "sampling", "", params), "full", 9, 1)
+		slow := withFaults(t, over(t, "sampling", "", params+" quick_start=0"), "full", 9, 1)
+		usual.Settle, slow.Settle = new(time.Duration), new(time.Duration)
+		usual.Until, slow.Until = time.Second, time.Second
+
+		usualLoad, _ := new(run(t, usual)).Value("member_load")
+		slowLoad, _ := new(run(t, slow)).Value("member_load")
+		assert.Equal(t, isSame, usualLoad == slowLoad, params)
+	}
+}
+
 // Without timeouts no member is lost, so only the probes can find the other side, which healing has dropped.
 func TestSamplingHealsWithoutLostMembers(t *testing.T) {
 	for reconnect, components := range map[string]float64{"0": 2, "5s": 1} {

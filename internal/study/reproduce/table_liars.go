@@ -16,7 +16,7 @@ func liars(quick bool) Table {
 		Setting: "1,000 nodes; all figures are those of the honest ones. In the aggregations, on a complete graph " +
 			"in synchronous rounds, the liars claim 1,000,000 for 30 cycles, and the others have their IDs. In " +
 			"peer sampling, 30 liars offer only each other. Its targets are for views that take in received " +
-			"entries as refresh=append does, and for no exchanges outside the view (reconnect=0)",
+			"entries as refresh=append does",
 		series: slices.Concat(liarsInAggregations(quick), liarsInViews(quick)),
 	}
 }
@@ -81,15 +81,15 @@ func liarsInViews(quick bool) []series {
 	after := func(cycles int, name, params string, f figure) series {
 		return series{
 			args: fmt.Sprintf("random 30 -n 1000 --membership sampling --messages 0 --fault 'lie 30 nodes' "+
-				"--param quick_start=0 --settle %s --until %ds%s", pick(quick, "0s", "10s"), cycles, params),
+				"--settle %s --until %ds%s", pick(quick, "0s", "10s"), cycles, params),
 			runs:   pick(quick, 2, 5),
 			points: []point{{name: fmt.Sprintf("%s, %d cycles", name, cycles), figures: []figure{f}}},
 		}
 	}
 
-	const asInTarget = " --param refresh=append --param reconnect=0"
+	const asInTarget = " --param refresh=append"
 	const whyDefaultsDiffer = "by default, a younger entry for a known member does not protect it from being swapped " +
-		"out, and nodes also contact members that have left their views; both work against the liars"
+		"out, which works against the liars"
 	all := []series{
 		after(10, "sampling", asInTarget, share("0.43")),
 		after(50, "sampling", asInTarget, share("0.87")),

@@ -19,4 +19,6 @@ func TestTheQuickStartIsNotedOnlyAfterAShortWarmup(t *testing.T) {
 		notes := strings.Join(sweep.ModelNotes, "")
 		assert.Equal(t, isNoted, strings.Contains(notes, "quick_start=0"), flags)
 	}
+
+	assert.Empty(t, sweepOf(t, "random 30 --membership sampling --settle 0s").ModelNotes, "the views start full")
 }

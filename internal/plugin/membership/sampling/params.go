@@ -86,9 +86,12 @@ func refreshParam() param.Param {
 func notes(v param.Values, w gossip.Workload) []string {
 	quickCycles := v.Int("quick_start")
 	usualTime := time.Duration(quickCycles) * v.Duration("interval") // what these cycles would take in the paper
-	if w.Settle == nil || *w.Settle >= usualTime {
+	isWarmupShort := w.Settle != nil && *w.Settle < usualTime
+	areViewsFull := w.Degree >= float64(v.Int("size")) // the nodes then run no quick cycles
+	if !isWarmupShort || areViewsFull {
 		return nil
 	}
+
 	return []string{"nodes run their first cycles as fast as replies arrive, so the views mix sooner " +
 		"than in the paper; --param quick_start=0 turns that off"}
 }

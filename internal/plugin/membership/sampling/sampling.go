@@ -61,11 +61,18 @@ func (s *sampling) Age(id gossip.NodeID) uint32 {
 	return ageOf(m)
 }
 
-func (s *sampling) Join(e gossip.MemberEnv, _ bool) {
+func (s *sampling) Join(e gossip.MemberEnv, isLate bool) {
 	s.root.Start(e, &s.cfg.election)
 	contacts := e.DrawSome(s.Contacts, s.cfg.size, 0)
 	s.merge(e, 0, view.Descriptors(contacts...))
-	s.StartCycles(e, s.cfg.interval, s.cfg.quickStart)
+
+	// Quick exchanges overlap, which widens the distribution of in-degrees for a while. So a node runs them only if it
+	// has to fill its view, or to become known in a running network.
+	quickCycles := 0
+	if isLate || len(contacts) < s.cfg.size {
+		quickCycles = s.cfg.quickStart
+	}
+	s.StartCycles(e, s.cfg.interval, quickCycles)
 }
 
 // Quit sends a Goodbye to the members of the view, which forward the departure to others.
