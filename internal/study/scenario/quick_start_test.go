@@ -20,5 +20,5 @@ func TestTheQuickStartIsNotedOnlyAfterAShortWarmup(t *testing.T) {
 		assert.Equal(t, isNoted, strings.Contains(notes, "quick_start=0"), flags)
 	}
 
-	assert.Empty(t, sweepOf(t, "random 30 --membership sampling --settle 0s").ModelNotes, "the views start full")
+	assert.Empty(t, sweepOf(t, "random 30 -n 100 --membership sampling --settle 0s").ModelNotes, "the views start full")
 }

@@ -117,7 +117,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		Interval: cfg.interval,
 		Silence:  silentCycles,
 		Settled:  settledCycles,
-		MaxLag:   maxLag,
+		MaxLag:   maxLag(cfg.size),
 	}
 	cfg.merged = make(view.List[aged], 0, cfg.size+cfg.offerSize())
 	cfg.shuffled = make(view.List[aged], 0, cfg.size)

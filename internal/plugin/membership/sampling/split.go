@@ -20,11 +20,12 @@ const (
 
 	// settledCycles is view.ElectionRules.Settled. It is about the time in which a root reaches most nodes of a part.
 	settledCycles = 8
-
-	// maxLag is view.ElectionRules.MaxLag. In a well-mixed overlay, about one probe in 100 finds a larger difference.
-	// With a limit of 5, small views with healing form separate clusters faster than the probes join them.
-	maxLag = 3
 )
+
+// maxLag returns view.ElectionRules.MaxLag for a view size. Small views need a low limit, because with healing they
+// keep forming separate clusters. But even in a well-mixed overlay, a few probes in 100 find a difference above 3,
+// which is enough to widen the in-degrees of large views.
+func maxLag(size int) int32 { return int32(3 + size/10) }
 
 // withRoot adds the node's root to a packet of an exchange. The root is the Accuser of the sender's own entry, and its
 // beat is the Number of the packet. A request in the mode pull has no entries.
