@@ -20,11 +20,16 @@ const ms = time.Millisecond
 // figures are metrics and their values.
 type figures map[string]float64
 
+// noValue stands in figures for a metric that the run must not have. No metric of these tests is negative.
+const noValue = -1
+
 func requireFigures(t *testing.T, want figures, r Result) {
 	t.Helper()
 	for name, value := range want {
 		got, ok := r.Value(name)
-		if assert.True(t, ok, "there is no %s", name) {
+		if value == noValue {
+			assert.False(t, ok, "%s has a value", name)
+		} else if assert.True(t, ok, "there is no %s", name) {
 			assert.InDelta(t, value, got, 1e-9, name)
 		}
 	}
@@ -139,7 +144,7 @@ func TestByHand(t *testing.T) {
 		}, {
 			"everything gets lost", topology.Full, 4, "flood", func(c *Config) { c.Network.Loss = 1 }, trace.Quiet,
 			[]int{1},
-			figures{"coverage": .25, "residue": .75, "lost": 3, "messages": 3, "t_last": 0},
+			figures{"coverage": .25, "residue": .75, "lost": 3, "messages": 3, "t_last": noValue},
 		}, {
 			"everything comes twice", topology.Line, 2, "dedup", func(c *Config) { c.Network.Duplicate = 1 },
 			trace.Covered, []int{1, 1},
@@ -170,7 +175,7 @@ func TestByHand(t *testing.T) {
 			"the middle of a line is gone", topology.Line, 3, "dedup",
 			func(c *Config) { c.Faults = fault.Timeline{{At: 15 * ms, Kind: fault.Down, Nodes: []int{2}}} },
 			trace.Quiet, []int{1},
-			figures{"coverage": .5, "lost": 1, "t_last": 0},
+			figures{"coverage": .5, "lost": 1, "t_last": noValue},
 		}, {
 			"what came to the dead is nobody's duplicate", topology.Full, 3, "dedup",
 			func(c *Config) { c.Faults = fault.Timeline{{At: 25 * ms, Kind: fault.Down, Nodes: []int{2}}} },
@@ -272,7 +277,7 @@ func TestByHand(t *testing.T) {
 			figures{"accepted": 0, "messages": 0},
 		}, {
 			"alone", topology.Line, 1, "flood", nil, trace.Covered, []int{1},
-			figures{"coverage": 1, "t_last": 0, "t_100": 0, "messages": 0},
+			figures{"coverage": 1, "t_last": noValue, "t_100": 0, "messages": 0},
 		}, {
 			"it is over before it arrives", topology.Line, 3, "dedup", func(c *Config) { c.Until = 15 * ms },
 			trace.Expired, []int{1, 1},

@@ -107,7 +107,7 @@ var metrics = [...]Metric{
 	{"lost", "packets", "packets lost", common, always.simulated(),
 		"total packets dropped by packet loss or by a fault"},
 	{"accepted", "texts", "messages accepted", common, spreading,
-		"number of messages that their origin accepted from a client; a crashed or paused origin accepts none"},
+		"number of messages that their origin accepted from a client; a crashed origin accepts none"},
 	{"rejected", "copies", "copies rejected", common, spreading.with(settings.Signatures),
 		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
 			"count as neither deliveries nor duplicates"},

@@ -40,36 +40,48 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 	}
 
 	if s.Load.From == "random" {
-		redrawUnavailableOrigins(cfg)
+		redrawCrashedOrigins(cfg)
 	}
 	return nil
 }
 
-// redrawUnavailableOrigins gives a message another origin if its origin is down or paused at the time of the message.
-// That happens if a fault names the origin, or has too few other nodes to draw. A message keeps its origin if no honest
-// subscriber is available.
-func redrawUnavailableOrigins(cfg *sim.Config) {
+// redrawCrashedOrigins gives a message another origin if its origin is down at the time of the message. That happens if
+// a fault names the origin, or has too few other nodes to draw. A message keeps its origin if no honest subscriber is
+// live.
+func redrawCrashedOrigins(cfg *sim.Config) {
 	draws := rand.New(rand.NewPCG(cfg.Seed, originRedraws))
-	silence := fault.NewSilence(cfg.Faults)
-	var available []int // the possible origins at the time of the message; nil until they are needed
+	pending := cfg.Faults
+	isDown := make(map[int]bool)
+	var live []int // the possible origins that are not down; nil until they are needed
 
 	for i := range cfg.Messages {
 		m := &cfg.Messages[i]
-		hasChanged := silence.Advance(m.At)
-		if hasChanged {
-			available = nil
+		for len(pending) > 0 && pending[0].At <= m.At {
+			markDown(isDown, pending[0])
+			pending = pending[1:]
+			live = nil
 		}
-		if !silence.IsSilent(m.Origin) {
+		if !isDown[m.Origin] {
 			continue
 		}
 
-		if available == nil {
+		if live == nil {
 			candidates := possibleOrigins(cfg.Graph.Len(), cfg.Subscribers, cfg.Faults.Byzantine())
-			available = slices.DeleteFunc(candidates, silence.IsSilent)
+			live = slices.DeleteFunc(candidates, func(id int) bool { return isDown[id] })
 		}
-		if len(available) > 0 {
-			m.Origin = available[draws.IntN(len(available))]
+		if len(live) > 0 {
+			m.Origin = live[draws.IntN(len(live))]
 		}
+	}
+}
+
+// markDown applies a crash or a restart to isDown, which tells for each ID whether its node is down.
+func markDown(isDown map[int]bool, c fault.Change) {
+	if c.Kind != fault.Down && c.Kind != fault.Up {
+		return
+	}
+	for _, id := range c.Nodes {
+		isDown[id] = c.Kind == fault.Down
 	}
 }
 
