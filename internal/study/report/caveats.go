@@ -140,7 +140,9 @@ func (s *Summary) hasTwoGroups() bool {
 // a part of the protocol. Nodes reconcile when a link between them comes up.
 func (s *Summary) dependsOnReconciliation() bool {
 	const notable = 0.01
-	if s.Setup.Protocol.Info().RepairsLoss() {
+	info := s.Setup.Protocol.Info()
+	mayReconcileItself := info.RepairsLoss() || info.IsAdded // a user's protocol does not declare whether it does
+	if mayReconcileItself {
 		return false
 	}
 

@@ -83,14 +83,8 @@ func (r *Report) runsSuffix(p Summary, metric string) string {
 func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string {
 	isReal := r.design.Scenario.Command == settings.Run
 	switch {
-	case m.HasNeed(settings.Spreading) && (p.Aggregates() || p.Learns()):
-		return "the protocol spreads no messages"
-	case m.HasNeed(settings.Aggregation) && !p.Aggregates():
-		return "the protocol does not aggregate"
-	case m.HasNeed(settings.Learning) && !p.Learns():
-		return "the protocol trains no model"
 	case !p.Expects(m):
-		return settings.Unmet(slices.Concat(m.Needs(), m.Wants()), "this", &p.Setup.Network).Error()
+		return whyNotExpected(p, m)
 	case isReal && m.IsSimulatedOnly():
 		return "real processes do not measure this; try gossip simulate"
 	case isReal && isCountOfPackets(m) && hasOutages(p):
@@ -108,6 +102,25 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return "real processes did not measure this with these settings; try gossip simulate"
 	}
 	return unknownReason
+}
+
+// whyNotExpected returns the reason why a metric does not apply to the settings of a point. The reason does not name the
+// protocol, so that all protocols of a sweep can share one note.
+func whyNotExpected(p Summary, m sim.Metric) string {
+	switch {
+	case m.HasNeed(settings.Spreading) && (p.Aggregates() || p.Learns()):
+		return "the protocol spreads no messages"
+	case m.HasNeed(settings.Aggregation) && !p.Aggregates():
+		return "the protocol does not aggregate"
+	case m.HasNeed(settings.Learning) && !p.Learns():
+		return "the protocol trains no model"
+	}
+
+	reason := settings.Unmet(slices.Concat(m.Needs(), m.Wants()), "this", &p.Setup.Network).Error()
+	if rest, namesProtocol := strings.CutPrefix(reason, "protocol "+p.Setup.Protocol.Info().Name); namesProtocol {
+		return "the protocol" + rest
+	}
+	return reason
 }
 
 // ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.

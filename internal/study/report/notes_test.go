@@ -145,7 +145,7 @@ func TestLargeValuesAreScaled(t *testing.T) {
 	const flags = "full --size 1MB --protocol dedup --runs 2 --metrics payload_bytes,traffic -n "
 	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11")))), "100 100 MB")
 	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11,41")))),
-		"NUM_NODES PAYLOAD_BYTES [GB] TRAFFIC 11 0.1 9.091 41 1.6 39.02")
+		"NUM_NODES PAYLOAD_BYTES [MB] TRAFFIC 11 100 9.091 41 1,600 39.02")
 
 	r := Report{Points: []Summary{{Metrics: map[string]*Stat{"messages": {Mean: 5.8e6}}}}}
 	messages := scenario.MetricNamed("messages")

@@ -24,14 +24,15 @@ func scalesOf(unit string) []scale {
 	return nil
 }
 
-// scaleOf returns the largest scale that some mean of a metric reaches, and in which no other mean is tiny.
+// scaleOf returns the scale for the values of a metric. That is the largest scale that all means above 0 reach, or that
+// some mean exceeds a hundredfold.
 func (r *Report) scaleOf(m sim.Metric) scale {
-	const tiny = 0.001
 	chosen := scale{factor: 1}
 	for _, candidate := range scalesOf(m.Unit) {
 		isReached := r.anyStat(m.Name, func(s *Stat) bool { return s.Mean >= candidate.factor })
-		hasTinyMean := r.anyStat(m.Name, func(s *Stat) bool { return s.Mean > 0 && s.Mean < tiny*candidate.factor })
-		if isReached && !hasTinyMean {
+		hasSmaller := r.anyStat(m.Name, func(s *Stat) bool { return s.Mean > 0 && s.Mean < candidate.factor })
+		isFarExceeded := r.anyStat(m.Name, func(s *Stat) bool { return s.Mean >= 100*candidate.factor })
+		if (isReached && !hasSmaller) || isFarExceeded {
 			chosen = candidate
 		}
 	}
