@@ -6,12 +6,15 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+	"unicode/utf8"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
@@ -73,6 +76,7 @@ func followPage(t *testing.T, path string) {
 	}
 	for _, s := range steps {
 		output := r.follow(s)
+		checkShortReport(t, s.command, output)
 		switch {
 		case s.file != "" || s.matches(output):
 		case *update && !slices.Contains(s.lines, omitted):
@@ -84,6 +88,27 @@ func followPage(t *testing.T, path string) {
 			t.Errorf("%s:%d: %s\nprints:\n%s\nbut the page shows:\n%s", path, s.at, s.command, output,
 				strings.Join(s.lines, "\n"))
 		}
+	}
+}
+
+var (
+	reportCommand = regexp.MustCompile(`^(gossip|\./lab) (simulate|run) `)
+	tableHeading  = regexp.MustCompile(`(?m)^[A-Z][A-Z_0-9]* {2,}[A-Z]`)
+)
+
+// checkShortReport checks that the report of a command is one table that fits a terminal, with at most two notes. It
+// ignores other commands, and output in other formats.
+func checkShortReport(t *testing.T, command, output string) {
+	if !reportCommand.MatchString(command) || strings.Contains(command, " -o ") {
+		return
+	}
+
+	for line := range strings.SplitSeq(output, "\n") {
+		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, "%s\n%s", command, line)
+	}
+	assert.LessOrEqual(t, strings.Count(output, "note: "), 2, "%s\n%s", command, output)
+	if !strings.Contains(command, "--baseline") { // the differences have a table of their own
+		assert.LessOrEqual(t, len(tableHeading.FindAllString(output, -1)), 1, "%s\n%s", command, output)
 	}
 }
 
