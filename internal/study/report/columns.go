@@ -37,7 +37,10 @@ func (r *Report) rows() []sim.Metric {
 
 	names := scenario.MetricNames(r.mainMetrics())
 	if slices.Contains(names, "coverage") && len(names) < fewMetrics {
-		names = append(names, "mean_hop", "messages")
+		if p := r.Points[0]; p.RunsWith("mean_hop") == len(p.Runs) { // an extra row is not worth a note on its gaps
+			names = append(names, "mean_hop")
+		}
+		names = append(names, "messages")
 	}
 
 	info := r.Points[0].Setup.Protocol.Info()

@@ -79,11 +79,11 @@ func TestTheTextShowsTheTwoMostImportantNotes(t *testing.T) {
 
 func TestAMissingValueHasItsReason(t *testing.T) {
 	for _, c := range []struct{ flags, fault, want string }{
-		{"power-law", "crash 1..5", "no value for coverage and 4 other metrics: the origin, node 1, was down"},
+		{"power-law", "crash 1..5", "no value for coverage and 3 other metrics: the origin, node 1, was down"},
 		{"--from 3", "pause 3", "the origin, node 3, was paused"},
 		{"--from all --messages 2", "crash 1,2", "the origin of each message was down"},
 		{"--among affected", "drop 3", "--among selects only nodes that are down, Byzantine or not subscribed"},
-		{"line", "crash 2", "no value for t_avg, t_last and mean_hop: the messages reached no other node"},
+		{"line", "crash 2", "no value for t_avg and t_last: the messages reached no other node"},
 		{"--membership swim --until 100ms", "crash 7", "no crashed node was declared dead"},
 		{"--protocol flood,pushsum", "", "no value for coverage, traffic and t_last: the protocol spreads no messages"},
 		{"--membership swim --metrics detect_last", "", "this needs a node that crashes"},
