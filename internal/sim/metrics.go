@@ -22,6 +22,18 @@ type Metric struct {
 // Metrics returns all metrics. The metrics of how messages spread are computed by package spread.
 func Metrics() []Metric { return append(slices.Clip(metrics[:]), pluginMetrics()...) }
 
+// LookupMetric returns the metric with exactly this name.
+func LookupMetric(name string) (Metric, bool) {
+	for _, list := range [][]Metric{metrics[:], pluginMetrics()} {
+		for i := range list {
+			if list[i].Name == name {
+				return list[i], true
+			}
+		}
+	}
+	return Metric{}, false
+}
+
 // The values of Metric.Source.
 const (
 	demers     = "Demers et al. 1987, section 1.4"

@@ -268,14 +268,14 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	case outputJSON:
 		return c.printJSON(r.Result())
 	case outputCSV:
-		for _, note := range r.Notes() {
+		for _, note := range r.CSVNotes() {
 			c.note("%s", note)
 		}
 		return r.WriteCSV(c.out)
 	case outputText:
 		return r.WriteText(c.page())
 	case outputLaTeX:
-		for _, note := range r.TableNotes() {
+		for _, note := range r.LaTeXNotes() {
 			c.note("%s", note)
 		}
 		o.noteOmittedRuns(c)

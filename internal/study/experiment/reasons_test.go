@@ -27,6 +27,9 @@ func TestEveryEmptyResultHasAReason(t *testing.T) {
 			if among := rapid.SampledFrom([]string{"", "", "affected", "2"}).Draw(t, "among"); among != "" {
 				words = append(words, "--among", among)
 			}
+			if rapid.IntRange(0, 4).Draw(t, "leave") == 0 {
+				words = append(words, "--fault", "leave 1")
+			}
 			d, err := experiment.ParseDesign(words...)
 			if err != nil {
 				t.Skip(err) // rapid draws other settings, and fails if most are refused
@@ -51,6 +54,7 @@ func TestEveryEmptyResultHasAReason(t *testing.T) {
 			}
 			require.Len(t, emptyRow.FindAllString(out, -1), reasons, out)
 			require.NotContains(t, prose, "did not meet the conditions", "the reason must be specific")
+			require.NotContains(t, prose, "the run ended before the first message", "no drawn run is that short")
 			require.Regexp(t, `(?m)^(coverage|agreement|relative_error|test_error|detect_last|false_positives) `, out)
 		}))
 	}

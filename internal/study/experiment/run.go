@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -13,8 +14,6 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
-	"gossip/internal/study/scenario"
-	"gossip/topology"
 )
 
 // Run is the result of one run.
@@ -26,22 +25,25 @@ type Run struct {
 	Origin   Origin
 }
 
-// Origin says how well connected the origin of a run is. It is the zero value unless a single node publishes all
-// messages to static peers.
+// Origin says how well connected the origin of a run is. It is the zero value unless one node publishes all messages.
 type Origin struct {
-	Degree     int     `json:"degree"`      // the number of the origin's peers
-	MeanDegree float64 `json:"mean_degree"` // the mean number of peers of all nodes
+	Degree     int     `json:"degree"`           // the number of the origin's neighbors in the graph
+	MeanDegree float64 `json:"mean_degree"`      // the mean degree of the graph
+	Upload     int64   `json:"upload,omitempty"` // the origin's upload in bytes per second; 0 means unlimited
 }
 
-// originOf returns the Origin of a run of a point.
-func originOf(p scenario.Point, graph *topology.Graph) Origin {
-	load := p.Setup.Load
-	if !p.Publishes() || load.DrawsOrigins() || p.HasMembership() {
+// originOf returns the Origin of a run.
+func originOf(cfg sim.Config) Origin {
+	hasOtherOrigin := func(m sim.Message) bool { return m.Origin != cfg.Messages[0].Origin }
+	if len(cfg.Messages) == 0 || slices.ContainsFunc(cfg.Messages, hasOtherOrigin) {
 		return Origin{}
 	}
+
+	index := cfg.Messages[0].Origin - 1 // IDs begin at 1
 	return Origin{
-		Degree:     graph.Degree(load.Node - 1), // Degree takes an index, and IDs begin at 1
-		MeanDegree: 2 * float64(graph.EdgeCount()) / float64(graph.Len()),
+		Degree:     cfg.Graph.Degree(index),
+		MeanDegree: 2 * float64(cfg.Graph.EdgeCount()) / float64(cfg.Graph.Len()),
+		Upload:     cfg.Network.Uploads.Of(index),
 	}
 }
 
@@ -126,7 +128,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
 	}
 	run.Number = number
-	run.Origin = originOf(d.Points[point], cfg.Graph)
+	run.Origin = originOf(cfg)
 
 	// The simulator knows only the timeline, which omits the faults that select nothing.
 	run.IdleFaults = d.Points[point].Setup.Faults.WhyIdle(cfg.Faults, sceneOf(cfg), run.IdleFaults)

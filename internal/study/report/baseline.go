@@ -115,9 +115,6 @@ func differenceText(d *Difference) string {
 		return "-"
 	}
 	words := statText(&d.Stat)
-	if d.Runs > 0 {
-		words += " (in " + text.Amount(d.Runs, "run") + ")"
-	}
 	if d.Mean > 0 {
 		words = "+" + words
 	}

@@ -1,10 +1,13 @@
 package report
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"gossip/internal/base/text"
 	"gossip/internal/model/trace"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -18,9 +21,9 @@ type caveat struct {
 	hint    string   // see note.hint
 	metrics []string // the metrics that the caveat can concern; nil means all
 	applies func(p Summary, metric string) bool
-}
 
-const missedNodesText = "the times count only the nodes that were reached, and runs missed over 5%"
+	isWarning bool // see note.isWarning
+}
 
 // reachedOnlyMetrics names the times that are means or maxima over the nodes that a message has reached.
 func reachedOnlyMetrics() []string { return []string{"t_avg", "t_urgent", "t_ordinary", "t_last"} }
@@ -28,18 +31,19 @@ func reachedOnlyMetrics() []string { return []string{"t_avg", "t_urgent", "t_ord
 // allCaveats lists the caveats, the most important first.
 func (r *Report) allCaveats() []caveat {
 	return []caveat{{
-		text:    "mass was lost or added, which makes the estimates wrong",
+		text:    "the estimates are biased, because mass was lost or added",
 		hint:    "see mass_error",
 		metrics: []string{"relative_error"},
-		applies: func(p Summary, _ string) bool { return p.hasMassError() && p.missesTolerance() },
+		applies: func(p Summary, _ string) bool { return p.isBiasedByMass() },
 	}, {
 		text:    "the time limit cut short METRICS",
 		hint:    "raise --until",
 		applies: r.isCutShort,
 	}, {
-		text:    missedNodesText,
-		metrics: reachedOnlyMetrics(),
-		applies: func(p Summary, _ string) bool { return p.missesNodes() },
+		text:      "times count only the nodes reached, and some runs had a coverage below 95%",
+		metrics:   reachedOnlyMetrics(),
+		applies:   func(p Summary, _ string) bool { return p.missesNodes() },
+		isWarning: true,
 	}, {
 		text:    "the means mix runs that spread with runs that stopped early",
 		hint:    "see --every-run",
@@ -69,8 +73,13 @@ func (r *Report) caveats(shown []string) (notes []note) {
 		if len(cells) == 0 {
 			continue
 		}
-		sentence := strings.Replace(c.text, "METRICS", metricsText(cells), 1)
-		notes = append(notes, note{text: sentence, hint: c.hint, importance: changesReading, cells: cells})
+		notes = append(notes, note{
+			text:       strings.Replace(c.text, "METRICS", metricsText(cells), 1),
+			hint:       c.hint,
+			importance: changesReading,
+			cells:      cells,
+			isWarning:  c.isWarning,
+		})
 	}
 	return notes
 }
@@ -88,14 +97,23 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 	return cells
 }
 
-// missedNodesNotes returns the caveat about missed nodes for the caption of a chart of a metric, if it applies.
-func (r *Report) missedNodesNotes(metric string) (texts []string) {
-	for _, n := range r.caveats([]string{metric}) {
-		if n.text == missedNodesText {
-			texts = append(texts, r.unmarkedText(n))
-		}
+// missedNodesNotes returns the caveat about missed nodes for the outputs that cannot mark a point, if it concerns some
+// of the metrics. It names the worst point instead.
+func (r *Report) missedNodesNotes(metrics ...string) []string {
+	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !p.missesNodes() })
+	isConcerned := func(metric string) bool { return slices.Contains(reachedOnlyMetrics(), metric) }
+	if len(withMisses) == 0 || !slices.ContainsFunc(metrics, isConcerned) {
+		return nil
 	}
-	return texts
+
+	coverage := func(p Summary) float64 { return p.Metrics["coverage"].Mean }
+	worst := slices.MinFunc(withMisses, func(a, b Summary) int { return cmp.Compare(coverage(a), coverage(b)) })
+	const note = "the times count only the nodes that were reached, and runs missed more than 5% of the nodes"
+	if len(r.Points) == 1 {
+		return []string{note + "; the mean coverage is " + text.FourDigits(coverage(worst))}
+	}
+	return []string{fmt.Sprintf("%s at %d of %d points; the lowest mean coverage is %s, with %s",
+		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
 }
 
 // hasMassError reports whether an aggregation lost or gained more mass in some run than rounding explains.
@@ -105,8 +123,8 @@ func (s *Summary) hasMassError() bool {
 	return massError != nil && massError.Max > rounding
 }
 
-// missesTolerance reports whether the estimates of some run did not converge to the true value.
-func (s *Summary) missesTolerance() bool { return s.Ends[trace.Converged] < len(s.Runs) }
+// isBiasedByMass reports whether the estimates of some run settled on a wrong value, while the mass had changed.
+func (s *Summary) isBiasedByMass() bool { return s.hasMassError() && s.Ends[trace.Settled] > 0 }
 
 // missesNodes reports whether the messages missed many nodes in some run.
 func (s *Summary) missesNodes() bool {
@@ -127,7 +145,8 @@ func (s *Summary) hasTwoGroups() bool {
 	}
 
 	slices.Sort(coverage)
-	for i := 1; i < len(coverage); i++ {
+	smallest := max(len(coverage)/20, 1) // each group needs 5 % of the runs, or it hardly moves the mean
+	for i := smallest; i <= len(coverage)-smallest; i++ {
 		low, high := coverage[i-1], coverage[i]
 		if high-low >= minGap && high >= minRatio*low {
 			return true

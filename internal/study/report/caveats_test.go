@@ -13,20 +13,21 @@ import (
 )
 
 func notesOf(r *Report) string {
-	return strings.Join(strings.Fields(strings.Join(r.Notes(), " ")), " ")
+	return strings.Join(strings.Fields(strings.Join(r.CSVNotes(), " ")), " ")
 }
 
 func TestTimesOfRunsThatMissedNodesHaveANote(t *testing.T) {
-	const note = "at 1 of 2 points, the times count only the nodes that were reached, and runs missed over 5%"
+	const note = "missed more than 5% of the nodes at 1 of 2 points; the lowest mean coverage is 0.5, with num_nodes 21"
 	for metric, hasNote := range map[string]bool{"t_last": true, "t_avg": true, "t_50": false, "traffic": false} {
 		d := designOf(t, "line -n 11,21 --metrics "+metric, "crash 11")
 		figureOf(t, d) // the runs record what it needs
 		r := reportOf(t, d)
 		chart, err := r.Chart(figureOf(t, r.design))
 		require.NoError(t, err)
-		for _, shown := range []string{notesOf(r), chart.Caption, strings.Join(r.Result().Warnings, " ")} {
+		for _, shown := range []string{chart.Caption, strings.Join(r.Result().Warnings, " ")} {
 			assert.Equal(t, hasNote, strings.Contains(shown, note), "%s: %s", metric, shown)
 		}
+		assert.Equal(t, hasNote, strings.Contains(notesOf(r), "at 1 of 2 points, times count only"), metric)
 	}
 }
 

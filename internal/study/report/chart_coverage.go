@@ -85,7 +85,7 @@ func (r *Report) coverageChart(f Figure) render.Chart {
 		for i, t := range times {
 			addMean(&s, t, &means[i], true)
 		}
-		r.markIfCutShort(&s, p, m.Name)
+		r.markIfCutShort(&s, p, "t_last") // the curve is complete if the last delivery is
 		c.Series = append(c.Series, s)
 		end = max(end, times[len(times)-1])
 	}

@@ -18,8 +18,8 @@ func (r *Report) shownMetrics() []string {
 	return scenario.MetricNames(r.columns())
 }
 
-// notedMetrics names the metrics for which JSON and CSV have notes: those of the text, and the main metrics for which
-// the text had no space.
+// notedMetrics names the metrics for which the other formats have notes: those of the text, and the main metrics for
+// which the text had no space.
 func (r *Report) notedMetrics() []string {
 	if len(r.design.Swept) == 0 {
 		return r.shownMetrics()

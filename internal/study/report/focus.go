@@ -158,6 +158,8 @@ func (r *Report) mainMetricOfWork(f Figure) string {
 	switch {
 	case d.AnyPoint(scenario.Point.Learns):
 		return "test_error"
+	case slices.ContainsFunc(r.Points, func(p Summary) bool { return p.isBiasedByMass() }):
+		return "relative_error" // end_time would hide that the estimates are wrong
 	case d.AnyPoint(scenario.Point.Aggregates):
 		return "end_time" // all aggregation protocols have this metric
 	case r.hasMetric("agreement") && (!r.hasMetric("t_agree") || faultPreventsAgreement):

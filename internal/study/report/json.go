@@ -22,8 +22,8 @@ type Result struct {
 	TraceHash   string            `json:"trace_hash,omitempty"`
 	Data        scenario.DataInfo `json:"data,omitzero"` // only if a protocol learns
 
-	// Warnings has the notes about limits of the model, and about nodes that the times omit. Notes has all other notes.
-	// In both lists, the most important note comes first.
+	// Warnings has the notes about limits of the model, and about nodes that the times omit. Notes has all other notes,
+	// the most important first.
 	Notes    []string `json:"notes,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
 
@@ -42,7 +42,7 @@ type pointResult struct {
 	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
 	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
 	Results []runResult       `json:"results,omitempty"` // the individual runs, with --every-run
-	Notes   []string          `json:"notes,omitempty"`   // the caveats that concern only some points, including this one
+	Notes   []string          `json:"notes,omitempty"`   // the caveats about this point that not all points have
 
 	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
 }
@@ -88,14 +88,13 @@ func (r *Report) Result() Result {
 
 // addNotes adds all notes to a result that has its points.
 func (r *Report) addNotes(result *Result) {
-	for _, n := range r.notesWithoutHead(r.notedMetrics()) {
-		isWarning := n.text == missedNodesText || slices.Contains(r.design.ModelNotes, n.text)
-		if isWarning {
-			result.Warnings = append(result.Warnings, r.unmarkedText(n))
-		} else {
+	noted := r.notedMetrics()
+	result.Warnings = slices.Concat(r.design.ModelNotes, r.missedNodesNotes(noted...))
+
+	for _, n := range r.notesWithoutHead(noted) {
+		if !n.isWarning {
 			result.Notes = append(result.Notes, r.unmarkedText(n))
 		}
-
 		if r.isAboutSomePoints(n) {
 			for _, i := range n.points() {
 				result.Points[i].Notes = append(result.Points[i].Notes, n.String())

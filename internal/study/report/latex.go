@@ -17,14 +17,14 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	for _, sentence := range t.caption {
 		fmt.Fprintf(&b, "%% %s\n", latexCaption(sentence))
 	}
-	for i, sentence := range t.footnotes {
-		fmt.Fprintf(&b, "%% $^{%s}$%s\n", markOf(i), latexText(sentence))
-	}
 
 	// Define the rules of booktabs in case the document lacks them. The leading brace keeps the definitions local; it
 	// is closed after the table.
 	b.WriteString(`{\providecommand{\toprule}{\hline}\providecommand{\midrule}{\hline}` +
 		`\providecommand{\bottomrule}{\hline}%` + "\n")
+	if t.footnotes != nil {
+		b.WriteString(`\sbox0{%` + "\n") // latexFootnotes needs the width of the table
+	}
 	fmt.Fprintf(&b, "\\begin{tabular}{@{}%s%s@{}}\n\\toprule\n", strings.Repeat("l", t.keyColumns),
 		strings.Repeat("r", len(t.head)-t.keyColumns))
 
@@ -44,9 +44,23 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 		writeRows(latexText, latexNumber, t.differenceRows...)
 	}
 
-	b.WriteString("\\bottomrule\n\\end{tabular}}\n")
+	b.WriteString("\\bottomrule\n\\end{tabular}" + latexFootnotes(t.footnotes) + "}\n")
 	_, err := io.WriteString(out, b.String())
 	return err
+}
+
+// latexFootnotes closes the box that holds the table, and prints that box with the footnotes below it. It returns "" if
+// there are no footnotes.
+func latexFootnotes(sentences []string) string {
+	if sentences == nil {
+		return ""
+	}
+
+	lines := []string{`}%`, `\begin{minipage}{\wd0}\usebox0\par\smallskip\footnotesize\raggedright`}
+	for i, sentence := range sentences {
+		lines = append(lines, fmt.Sprintf(`$^{%s}$%s\par`, markOf(i), latexText(sentence)))
+	}
+	return strings.Join(append(lines, `\end{minipage}`), "\n")
 }
 
 // latexCaption writes a sentence so that it can be pasted into a \caption. The table shows a dagger in place of "n.s.",

@@ -16,7 +16,7 @@ import (
 // This file says why runs have no value of a metric.
 
 const (
-	notSpreadReason = "the messages reached no other node"
+	notSpreadReason = "no live node got a message from a peer"
 
 	// unknownReason is for the metrics that protocols and memberships define, whose conditions only they know.
 	unknownReason = "the runs did not meet the conditions in gossip help simulate-metrics"
@@ -71,14 +71,6 @@ func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
 	return g, !hasCaveat
 }
 
-// runsSuffix says how many runs of a point have a metric, if a note is about the other runs. Otherwise it returns "".
-func (r *Report) runsSuffix(p Summary, metric string) string {
-	if g, hasGap := r.gapOf(p, metric); !hasGap || !g.isPartial {
-		return ""
-	}
-	return " (in " + text.Amount(p.RunsWith(metric), "run") + ")"
-}
-
 // whyMissing returns the reason why a run of a point has no value of a metric.
 func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string {
 	isReal := r.design.Scenario.Command == settings.Run
@@ -104,8 +96,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 	return unknownReason
 }
 
-// whyNotExpected returns the reason why a metric does not apply to the settings of a point. The reason does not name the
-// protocol, so that all protocols of a sweep can share one note.
+// whyNotExpected returns the reason why a metric does not apply to the settings of a point. The reason does not name
+// the protocol, so that all protocols of a sweep can share one note.
 func whyNotExpected(p Summary, m sim.Metric) string {
 	switch {
 	case m.HasNeed(settings.Spreading) && (p.Aggregates() || p.Learns()):
@@ -144,13 +136,15 @@ func ownReason(run experiment.Run, metric string) string {
 		return "the membership builds no such overlay"
 	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
 		return "the warm-up (--settle) was too short"
+	case "liar_pull":
+		return "the liars claim the true result, or no honest node has an estimate"
 	case "test_error_10":
 		return "the run had fewer than 10 cycles"
 	case "variance_factor":
 		if rounds, _ := run.Value("rounds"); rounds == 0 {
 			return "the run ended before its first round"
 		}
-		return "the initial estimates have no variance"
+		return "no two nodes begin with different estimates"
 	}
 	return ""
 }
@@ -169,7 +163,7 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 	}
 
 	var states []string
-	if p.Setup.Faults.Has(fault.Down) {
+	if p.Setup.Faults.Crashes(p.Setup.Nodes) {
 		states = append(states, "down")
 	}
 	if p.Setup.Faults.Has(fault.Pause) {
@@ -183,7 +177,7 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 
 // hasOutages reports whether the faults of a point crash or pause nodes.
 func hasOutages(p Summary) bool {
-	return p.Setup.Faults.Has(fault.Down) || p.Setup.Faults.Has(fault.Pause)
+	return p.Setup.Faults.Crashes(p.Setup.Nodes) || p.Setup.Faults.Has(fault.Pause)
 }
 
 // isCountOfPackets reports whether real nodes compute a metric from their counters of sent packets.

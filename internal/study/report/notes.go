@@ -28,6 +28,7 @@ type note struct {
 	hint       string // what to do next; "" if there is nothing to add to the text
 	importance importance
 	cells      []cell
+	isWarning  bool // the JSON has the note in its field "warnings", and not in "notes"
 }
 
 // A cell is one metric at one point.
@@ -84,11 +85,22 @@ func (r *Report) notes(shown []string) []note {
 		newNotes(explainsEmpty, r.idleFaultNotes()...),
 		r.caveats(shown),
 		newNotes(changesReading, r.noEffectNotes()...),
-		newNotes(changesReading, slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)...),
+		r.settingNotes(),
 		newNotes(changesReading, d.CompressionNotes()...),
 		newNotes(background, r.backgroundNotes(shown)...),
 	)
 	slices.SortStableFunc(notes, func(a, b note) int { return int(a.importance - b.importance) })
+	return notes
+}
+
+// settingNotes returns the notes that follow from the settings alone.
+func (r *Report) settingNotes() []note {
+	d := r.design
+	texts := slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)
+	notes := newNotes(changesReading, texts...)
+	for i := range notes {
+		notes[i].isWarning = slices.Contains(d.ModelNotes, texts[i])
+	}
 	return notes
 }
 
@@ -178,14 +190,15 @@ func (r *Report) noteLines(notes []note) (lines []string) {
 	return lines
 }
 
-// Notes returns the lines that accompany CSV output, which has no place for notes.
-func (r *Report) Notes() []string {
+// CSVNotes returns the lines that accompany CSV output, which has no place for notes.
+func (r *Report) CSVNotes() []string {
 	return append(r.noteLines(r.notesWithoutHead(r.notedMetrics())), r.statusLines()...)
 }
 
-// TableNotes returns the lines that accompany a LaTeX table, whose own notes are only comments.
-func (r *Report) TableNotes() []string {
-	return append(r.noteLines(r.notesWithoutHead(r.shownMetrics())), r.statusLines()...)
+// LaTeXNotes returns the lines that accompany a LaTeX table, whose own notes are only comments.
+func (r *Report) LaTeXNotes() []string {
+	_, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics()))
+	return append(r.noteLines(notes), r.statusLines()...)
 }
 
 // statusLines returns the hash of the traces if it was asked for, and says if some runs were not finished.

@@ -25,7 +25,7 @@ func unwrapped(lines string) string { return strings.Join(strings.Fields(lines),
 func TestASweepIsOneTableThatFits(t *testing.T) {
 	for _, c := range []struct{ flags, fault, heading string }{
 		{"circular,random-regular,power-law -n 500 --runs 5", "crash 0..90%:30%",
-			"TOPOLOGY CRASH_FRACTION COVERAGE TRAFFIC T_LAST [s]"},
+			"TOPOLOGY CRASH_FRACTION COVERAGE T_LAST [s]"},
 		{"-n 20,30", "", "NUM_NODES COVERAGE TRAFFIC T_AVG [s] T_LAST [s]"},
 		{"full --loss 3%,30% -n 2,6 --membership swim --messages 0 --until 10s", "",
 			"LOSS NUM_NODES FALSE_ALARM_RATE FALSE_SUSPICIONS MEMBER_BANDWIDTH [1/node/h] [B/node/s]"},
@@ -41,7 +41,7 @@ func TestASweepIsOneTableThatFits(t *testing.T) {
 }
 
 func TestACaveatAboutSomeRowsIsAMark(t *testing.T) {
-	const sentence = "he times count only the nodes that were reached, and runs missed over 5%"
+	const sentence = "imes count only the nodes reached, and some runs had a coverage below 95%"
 	r := reportOf(t, designOf(t, "line -n 11,21 --latency 10ms --metrics coverage,t_last", "crash 11"))
 
 	out := printed(t, r)
@@ -53,7 +53,7 @@ func TestACaveatAboutSomeRowsIsAMark(t *testing.T) {
 	assert.Contains(t, markdown.String(), "| 21 | 0.5 | 0.09<sup>a</sup> |\n\n<sup>a</sup> T"+sentence+".\n")
 	require.NoError(t, r.WriteLaTeX(&latex))
 	assert.Contains(t, latex.String(), `21 & $0.5$ & $0.09$\rlap{$^{a}$} \\`)
-	assert.Contains(t, latex.String(), "% $^{a}$The times count only")
+	assert.Contains(t, latex.String(), "\n$^{a}$Times count only")
 
 	points := r.Result().Points
 	assert.Empty(t, points[0].Notes)
@@ -67,7 +67,7 @@ func TestTheTextShowsTheTwoMostImportantNotes(t *testing.T) {
 	out := printed(t, r)
 	assert.Equal(t, 2, strings.Count(out, "note: "), out)
 	assert.Contains(t, unwrapped(out), "note: no value for t_100: the coverage stayed too low "+
-		"note: the times count only the nodes that were reached, and runs missed over 5% -o json has 3 more notes.")
+		"note: times count only the nodes reached, and some runs had a coverage below 95% -o json has 3 more notes.")
 
 	result := r.Result()
 	assert.Len(t, append(result.Notes, result.Warnings...), 5)
@@ -80,10 +80,12 @@ func TestTheTextShowsTheTwoMostImportantNotes(t *testing.T) {
 func TestAMissingValueHasItsReason(t *testing.T) {
 	for _, c := range []struct{ flags, fault, want string }{
 		{"power-law", "crash 1..5", "no value for coverage and 3 other metrics: the origin, node 1, was down"},
+		{"", "leave 1", "the origin, node 1, was down"},
+		{"--protocol pushsum --values 5", "lie 2", "no value for liar_pull: the liars claim the true result"},
 		{"--from 3", "pause 3", "the origin, node 3, was paused"},
 		{"--from all --messages 2", "crash 1,2", "the origin of each message was down"},
 		{"--among affected", "drop 3", "--among selects only nodes that are down, Byzantine or not subscribed"},
-		{"line", "crash 2", "no value for t_avg and t_last: the messages reached no other node"},
+		{"line", "crash 2", "no value for t_avg and t_last: no live node got a message from a peer"},
 		{"--membership swim --until 100ms", "crash 7", "no crashed node was declared dead"},
 		{"--protocol flood,pushsum", "", "no value for coverage, traffic and t_last: the protocol spreads no messages"},
 		{"--membership swim --metrics detect_last", "", "this needs a node that crashes"},
@@ -97,7 +99,7 @@ func TestAMissingValueHasItsReason(t *testing.T) {
 }
 
 func TestLostMassIsNamedAsTheCause(t *testing.T) {
-	const note = "note: mass was lost or added, which makes the estimates wrong; see mass_error"
+	const note = "note: the estimates are biased, because mass was lost or added; see mass_error"
 	const flags = "full -n 100 --protocol pushsum --param weight=one --values 1 --synchronous"
 	lossy := printed(t, reportOf(t, designOf(t, flags+" --loss 10%")))
 	assert.Contains(t, lossy, note)
@@ -138,6 +140,28 @@ func TestRandomOriginsAreLive(t *testing.T) {
 	for _, fault := range []string{"crash 1..15", "crash 1..15 from 500ms to 1s", "crash 80%", "churn 50% every 100ms for 2s"} {
 		r := reportOf(t, designOf(t, "full --from random --messages 40 --rate 20 --runs 5", fault))
 		assert.Equal(t, 40.0, r.Points[0].Metrics["accepted"].Min, fault)
+	}
+}
+
+func TestOtherFormatsKeepTheirColumns(t *testing.T) {
+	var csv strings.Builder
+	require.NoError(t, reportOf(t, designOf(t, "line", "crash 2")).WriteCSV(&csv))
+	assert.Regexp(t, "t_last_mean,.*,ldh_mean,.*,mean_hop_mean,", csv.String())
+
+	r := reportOf(t, designOf(t, "circular,random-regular,power-law -n 500 --runs 5", "crash 0..90%:30%"))
+	require.NotContains(t, r.shownMetrics(), "t_avg")
+	var markdown strings.Builder
+	require.NoError(t, r.WriteMarkdown(&markdown))
+	assert.Contains(t, markdown.String(), "Mean delivery time")
+	assert.NotContains(t, r.subtitle(), "degree", "only one of the topologies has that parameter")
+}
+
+func TestADeadlineDoesNotCutTheCoverageShort(t *testing.T) {
+	for _, c := range []struct{ flags, fault string }{
+		{"line --until 50ms --metrics coverage", ""},
+		{"line --until 1s --metrics traffic,messages", "crash 5 at 5s"}, // the message has spread by then
+	} {
+		assert.NotContains(t, printed(t, reportOf(t, designOf(t, c.flags, c.fault))), "cut short", c.flags)
 	}
 }
 

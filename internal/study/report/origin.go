@@ -73,6 +73,9 @@ func (r *Report) fixedOrigin(shown []string) (name string, isFixed bool) {
 type originDegree struct{ origin, mean float64 }
 
 func (s *Summary) originDegree() (d originDegree) {
+	if s.HasMembership() { // the graph has only the first contacts
+		return d
+	}
 	for _, run := range s.Runs {
 		d.origin += float64(run.Origin.Degree) / float64(len(s.Runs))
 		d.mean += run.Origin.MeanDegree / float64(len(s.Runs))
@@ -139,37 +142,16 @@ func degreeRange(degrees []float64) string {
 // single origin, and draws the upload class of that origin at random.
 func (s *Summary) mixesOriginUploads() bool {
 	const minRatio = 1.2 // the least ratio between the times of the slowest and the fastest group
+	timesByUpload := make(map[int64][]float64)
+	for _, run := range s.Runs {
+		if seconds, ok := run.Value("t_avg"); ok {
+			timesByUpload[run.Origin.Upload] = append(timesByUpload[run.Origin.Upload], seconds)
+		}
+	}
+
 	var means []float64
-	for _, times := range s.timesByOriginUpload() {
+	for _, times := range timesByUpload {
 		means = append(means, StatOf(times).Mean)
 	}
 	return len(means) > 1 && slices.Max(means) >= minRatio*slices.Min(means)
-}
-
-// timesByOriginUpload groups the t_avg of the runs by the upload rate of their origin. It returns nil if there are no
-// upload classes, or if a run can have several origins.
-func (s *Summary) timesByOriginUpload() map[int64][]float64 {
-	setup := *s.Setup // a copy, because its load is changed below
-	hasSeveralOrigins := setup.Load.DrawsOrigins() && setup.Load.Count > 1
-	if !settings.HasClasses(setup.Upload.String()) || hasSeveralOrigins {
-		return nil
-	}
-
-	// To find the origin, it suffices to draw one message without a text.
-	setup.Load.Count = 1
-	setup.Load.Size = 0
-
-	times := make(map[int64][]float64)
-	for _, run := range s.Runs {
-		seconds, ok := run.Value("t_avg")
-		if !ok {
-			continue
-		}
-		// These calls cannot fail, because the run was made with the same settings.
-		messages, _, _ := setup.Workload(setup.Topology.N, run.Seed)
-		uploads, _ := setup.Upload.Assign(setup.Topology.N, run.Seed)
-		rate := uploads.Of(messages[0].Origin - 1) // Of takes an index, and IDs begin at 1
-		times[rate] = append(times[rate], seconds)
-	}
-	return times
 }

@@ -28,7 +28,7 @@ type paperTable struct {
 const markSeparator = "\x00"
 
 func (r *Report) paperTable() (t paperTable) {
-	marked, notes := r.splitFootnotes(r.notesWithoutHead(r.shownMetrics()))
+	marked, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics()))
 	for _, n := range marked {
 		t.footnotes = append(t.footnotes, sentenceOf(n.text))
 	}
@@ -38,7 +38,7 @@ func (r *Report) paperTable() (t paperTable) {
 		t.head = []string{"Metric", "Value"}
 		for _, m := range r.rows() {
 			p := r.Points[0]
-			mean := r.scaleOf(m).meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			mean := r.scaleOf(m).meanText(p, m.Name)
 			t.rows = append(t.rows, []string{r.paperTitle(m), mean})
 		}
 	} else {
@@ -54,7 +54,7 @@ func (r *Report) paperTable() (t paperTable) {
 	t.caption = []string{settings, values}
 	if r.design.Baseline != nil {
 		t.caption = append(t.caption, "Differences are between runs with the same seed.")
-		if explanation := r.explainDifferences(r.columns()); explanation != "" {
+		if explanation := r.explainDifferences(r.mainMetrics()); explanation != "" {
 			t.caption = append(t.caption, explanation)
 		}
 	}
@@ -81,7 +81,7 @@ func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 	}
 	t.keyColumns = len(d.Swept)
 
-	columns := r.columns()
+	columns := r.mainMetrics()
 	scales := r.scalesOfColumns(columns)
 	for _, m := range columns {
 		t.head = append(t.head, r.paperTitle(m))
@@ -92,7 +92,7 @@ func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 		means := slices.Clone(keys)
 		differences := slices.Clone(keys)
 		for k, m := range columns {
-			mean := scales[k].meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			mean := scales[k].meanText(p, m.Name)
 			means = append(means, mean+markSeparator+marks[cell{point: i, metric: m.Name}])
 			differences = append(differences, scales[k].differenceText(p, m.Name))
 		}

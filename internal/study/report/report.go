@@ -80,7 +80,13 @@ func (r *Report) metrics() []sim.Metric {
 	if chosen := r.design.Scenario.Metrics; chosen != nil {
 		return chosen
 	}
-	missing := func(m sim.Metric) bool { return !r.hasMetric(m.Name) }
+
+	// Programs rely on the columns of these metrics whenever there is a coverage, even if no message left its origin.
+	var kept []string
+	if r.hasMetric("coverage") {
+		kept = []string{"t_last", "ldh", "mean_hop"}
+	}
+	missing := func(m sim.Metric) bool { return !r.hasMetric(m.Name) && !slices.Contains(kept, m.Name) }
 	return slices.DeleteFunc(slices.Clone(sim.Metrics()), missing)
 }
 

@@ -174,16 +174,24 @@ func (r *Report) endsText() string {
 	return strings.Join(parts, ", ")
 }
 
-// statText writes a mean with its interval: 16.79±0.12.
+// statText writes a mean with its interval: 16.79±0.12 (in 9 runs).
 func statText(s *Stat) string {
 	if s == nil {
 		return "-"
 	}
 	mean, ci := meanText(*s)
 	if s.CI95 == nil || *s.CI95 == 0 {
-		return mean
+		return mean + runsSuffix(s)
 	}
-	return mean + "±" + ci
+	return mean + "±" + ci + runsSuffix(s)
+}
+
+// runsSuffix says how many runs have a value, if not all have one.
+func runsSuffix(s *Stat) string {
+	if s.Runs == 0 {
+		return ""
+	}
+	return " (in " + text.Amount(s.Runs, "run") + ")"
 }
 
 // meanText formats a mean, and half the width of its confidence interval. The interval gets two significant digits,

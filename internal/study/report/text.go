@@ -41,8 +41,8 @@ func (r *Report) WriteText(page text.Page) error {
 
 	lines := append(r.noteLines(notes), r.statusLines()...)
 	if all := r.metrics(); !isSubset(scenario.MetricNames(all), shown) {
-		lines = append(lines, "--metrics all shows all "+strconv.Itoa(len(all))+
-			" metrics; gossip help simulate-metrics defines them.")
+		lines = append(lines, "--metrics all shows all "+text.Amount(len(all), "metric")+
+			"; gossip help simulate-metrics defines them.")
 	}
 	for _, line := range lines {
 		page.Printf("\n%s\n", line)
@@ -102,7 +102,7 @@ func (r *Report) metricRow(m sim.Metric) []string {
 	if st.SD != nil {
 		sd = text.FourDigits(*st.SD)
 	}
-	unit := r.scaledUnit(m) + r.runsSuffix(p, m.Name)
+	unit := r.scaledUnit(m) + runsSuffix(&st)
 	return []string{m.Name, mean, ci, sd, text.FourDigits(st.Min), text.FourDigits(st.Max), unit}
 }
 
@@ -119,7 +119,7 @@ func (r *Report) meanTable(columns []sim.Metric, marked footnotes) *text.Table {
 
 		row := r.keyCells(p)
 		for k, m := range columns {
-			mean := scales[k].meanText(p, m.Name) + r.runsSuffix(p, m.Name)
+			mean := scales[k].meanText(p, m.Name)
 			mark := marks[cell{point: i, metric: m.Name}]
 			row = append(row, strings.TrimSpace(mean+" "+mark))
 		}

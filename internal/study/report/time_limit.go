@@ -1,6 +1,7 @@
 package report
 
 import (
+	"maps"
 	"slices"
 
 	"gossip/internal/model/fault"
@@ -41,12 +42,20 @@ func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
 		return has(run, metric)
 	case "agreement", "t_agree":
 		return has(run, "t_agree")
-	case "coverage", "residue", "t_avg", "t_urgent", "t_ordinary", "t_last", "ldh", "mean_hop":
+	case "coverage", "residue":
+		return p.Setup.Until > 0 || has(run, "t_100") // --until is a deadline that the user has chosen
+	case "t_avg", "t_urgent", "t_ordinary", "t_last", "ldh", "mean_hop":
 		return has(run, "t_100")
 	case "relative_error", "rank_error", "mass_error", "liar_pull":
 		// The errors are measured at a time that the user has chosen, or at a fixed time after the last lie.
 		return p.Setup.Until > 0 || slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)
 	case "variance_factor": // a rate per round
+		return true
+	}
+
+	// If the messages have spread and only a pending fault has kept the run going, the counts of packets are complete.
+	awaitsFault := slices.Contains(slices.Collect(maps.Values(run.IdleFaults)), fault.AfterEnd)
+	if awaitsFault && has(run, "t_100") && metric != "end_time" {
 		return true
 	}
 

@@ -87,6 +87,10 @@ func MetricNames(metrics []sim.Metric) []string {
 }
 
 func lookupMetric(name string) (sim.Metric, error) {
+	if m, found := sim.LookupMetric(name); found {
+		return m, nil
+	}
+
 	names := MetricNames(sim.Metrics())
 	if i := slices.Index(names, text.Respell(name, names)); i >= 0 {
 		return sim.Metrics()[i], nil

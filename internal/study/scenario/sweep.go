@@ -34,8 +34,9 @@ type Sweep struct {
 	ParamNotes   []string // notes on the parameters that were adapted, or that the real system refuses
 	ModelNotes   []string // the entries of Notes that come from the protocol or the membership
 
-	// ParamWarnings has the entries of ParamNotes that are about the values themselves, and not about an adaptation.
-	ParamWarnings []string
+	// ParamNotes consists of these two lists.
+	paramAdaptations []string // the notes on parameters that were adapted
+	ParamWarnings    []string // the notes on values that the real system refuses
 }
 
 // Parse makes the sweep of the arguments of gossip simulate.
@@ -141,10 +142,10 @@ func (w *Sweep) check() (err error) {
 	w.NetworkNotes = s.network.notes
 	w.PresetNotes = s.Preset.Notes
 	w.ParamWarnings = s.allAsTyped(w.ParamNotes)
-	w.ParamNotes = w.ParamWarnings
 	if s.Supports("protocol") {
-		w.ParamNotes = append(s.allAsTyped(w.adaptationNotes()), w.ParamWarnings...)
+		w.paramAdaptations = s.allAsTyped(w.adaptationNotes())
 	}
+	w.ParamNotes = slices.Concat(w.paramAdaptations, w.ParamWarnings)
 	w.noteUnusedNumbers()
 	return err
 }
@@ -206,14 +207,7 @@ func (w *Sweep) Adaptations() (notes []string) {
 	if w.TopologyNote != "" {
 		notes = append(notes, w.TopologyNote)
 	}
-	notes = append(notes, w.PresetNotes...)
-
-	for _, note := range w.ParamNotes {
-		if !slices.Contains(w.ParamWarnings, note) {
-			notes = append(notes, note)
-		}
-	}
-	return notes
+	return slices.Concat(notes, w.PresetNotes, w.paramAdaptations)
 }
 
 // AnyPoint reports whether a condition holds for some point.

@@ -3,6 +3,7 @@ package scenario
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
@@ -92,8 +93,9 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		return []Axis{kinds}, nil
 	}
 	if kinds.Swept() {
-		return nil, problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
+		err := problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
 			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
+		return nil, s.explainMisplaced(err)
 	}
 
 	kind, _ := topology.Lookup(kinds.Values[0].Text) // the only kind, which is checked above
@@ -112,7 +114,8 @@ func topologyError(err error, args []string) error {
 }
 
 // explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the user probably meant an
-// argument as something else: a number of nodes, the value of a switch, or a scenario file. It returns nil for nil.
+// argument as something else: a number of nodes, the value of a switch, a file, a part of a fault, or another topology
+// to compare. It returns nil for nil.
 func (s *Scenario) explainMisplaced(err error) error {
 	args := s.Topology
 	if err == nil || len(args) == 0 {
@@ -133,8 +136,22 @@ func (s *Scenario) explainMisplaced(err error) error {
 	case strings.HasSuffix(first, ".toml") && settings.AllDrivers.Has(s.Command):
 		return problem.WithHint(err,
 			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(first))
+	case filepath.Ext(first) != "" && !strings.Contains(first, ","):
+		return problem.WithHint(err, "to read a graph from a file, write file "+text.ShellWord(first))
+	case strings.HasSuffix(last, "%") && s.IsGiven("fault"):
+		return problem.WithHint(err, "put the whole fault in quotes, as in --fault 'crash "+last+"'")
+	case len(args) > 1 && s.Command == settings.Simulate && areTopologies(args):
+		return problem.WithHint(err, "to compare topologies, separate them by commas: "+strings.Join(args, ","))
 	}
 	return err
+}
+
+// areTopologies reports whether each name is that of a topology.
+func areTopologies(names []string) bool {
+	return !slices.ContainsFunc(names, func(name string) bool {
+		_, err := topology.Lookup(name)
+		return err != nil
+	})
 }
 
 // argumentAxis returns the axis of the positional parameter of a topology. args is TOPOLOGY PARAM.
