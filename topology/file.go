@@ -114,8 +114,10 @@ func (g *Graph) disconnectedHint(largest int) string {
 	switch {
 	case g.EdgeCount() == 0:
 		return `the file has no edges; use a file with one edge per line, such as "1 2"`
+	case g.hasGuessedColumns:
+		return "choose the columns of the nodes with --node-columns, or add edges between the components"
 	case g.isDoubtful:
-		return "check that the file was read as you meant it, or add edges between the components"
+		return "check that the file is complete and was read as you meant it, or add edges between the components"
 	}
 	return fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
 		"or add edges between them", largest, g.n)

@@ -61,12 +61,33 @@ func TestNoHintHidesAMisreading(t *testing.T) {
 	for name, text := range map[string]string{
 		"no edges":          "1\n2\n3\n",
 		"perhaps neighbors": "1 2 3\n4 5\n",
+		"edges missing":     "# Nodes: 5 Edges: 10\n1 2\n2 3\n4 5\n",
+		"perhaps counts":    "100 200\n1 2\n3 100\n",
+		"perhaps names":     "a b\nb c\n#go c\n#go d\nd e\n",
 	} {
 		_, err := Generate(Spec{Kind: File, Path: writeEdges(t, text)})
 		require.ErrorContains(t, err, "is not connected", name)
 		var hinted hinter
 		require.ErrorAs(t, err, &hinted)
 		assert.NotContains(t, hinted.Hint(), "--largest-component", name)
+	}
+}
+
+func TestGuessedColumnsAreHintedFirst(t *testing.T) {
+	const links = "Link,Site A,Site B,Capacity\n7,1,2,10\n8,3,4,10\n"
+	for _, test := range []struct{ text, columns, flag string }{
+		{links, "", "--node-columns"},
+		{"7 1 2 0.5\n9 3 4 0.5\n", "", "--node-columns"},
+		{links, "2,3", "--largest-component"},
+		{"u,v,weight\n1,2,5\n3,4,5\n", "", "--largest-component"},
+		{"from,to,note\n1,2,a\n3,4,b\n", "", "--largest-component"},
+	} {
+		opts := FileOptions{NodeColumns: test.columns}
+		_, err := Generate(Spec{Kind: File, Path: writeEdges(t, test.text), File: opts})
+		require.ErrorContains(t, err, "is not connected", test.text)
+		var hinted hinter
+		require.ErrorAs(t, err, &hinted)
+		assert.Contains(t, hinted.Hint(), test.flag, test.text)
 	}
 }
 

@@ -45,8 +45,11 @@ type Graph struct {
 	// hasFileIDs says that the graph was read from a file, and that its nodes still have the IDs from that file.
 	hasFileIDs bool
 
-	// isDoubtful says that file.Remark names another way to read the file, which would give other edges.
+	// isDoubtful says that file.Remark calls the file incomplete, or names another way to read it.
 	isDoubtful bool
+
+	// hasGuessedColumns says that the nodes may be in other columns of the file than those that were read.
+	hasGuessedColumns bool
 }
 
 var _ graph.Undirected = (*Graph)(nil)

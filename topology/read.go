@@ -122,6 +122,7 @@ func fromFile(file *graphfile.Graph) *Graph {
 	g := fromList(file.Nodes, file.Edges)
 	g.file = FileInfo{Names: file.Names, Remark: file.Summary()}
 	g.isDoubtful = file.IsDoubtful
+	g.hasGuessedColumns = file.HasGuessedColumns
 
 	switch ids := file.IDs; { // the IDs are in ascending order
 	case ids == nil: // the nodes have no integer IDs, and get the IDs 1 to n

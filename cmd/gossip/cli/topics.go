@@ -55,7 +55,8 @@ const graphFileHelp = `
 The format of a file is detected from its content and its extension. Self-loops are dropped, repeated edges are
 merged, and a note says so. An edge links both directions, each of which can have its own latency. If a file is
 ambiguous, the error names the flag that decides it: --graph-format, --graph-header, --node-columns or --edge-column.
-A file whose reading is implausible, such as one without edges, is refused unless --graph-format gives its format.
+A file whose reading is implausible, such as YAML or a list whose first line has wrong counts, is refused unless
+--graph-format gives its format.
 `
 
 func newTopologiesTopic(c *cli) *cobra.Command {

@@ -27,8 +27,9 @@ type builder struct {
 	mentions int64   // how often the file has named a node; see countMention
 	directed bool    // the file says that some edge has a direction
 
-	remarks    []string
-	isDoubtful bool // see Graph.IsDoubtful
+	remarks           []string
+	isDoubtful        bool // see Graph.IsDoubtful
+	hasGuessedColumns bool // see Graph.HasGuessedColumns
 }
 
 func newBuilder(src *source, opts Options) *builder {
@@ -39,7 +40,7 @@ func (b *builder) remark(format string, args ...any) {
 	b.remarks = append(b.remarks, fmt.Sprintf(format, args...))
 }
 
-// doubt adds a remark that names another way to read the file.
+// doubt adds a remark that the file may be incomplete, or may have been misread.
 func (b *builder) doubt(format string, args ...any) {
 	b.remark(format, args...)
 	b.isDoubtful = true
@@ -157,7 +158,7 @@ func (b *builder) graph() (*Graph, error) {
 		return nil, errors.New("the file has no nodes")
 	}
 
-	g := &Graph{Format: b.format, IsDoubtful: b.isDoubtful}
+	g := &Graph{Format: b.format, IsDoubtful: b.isDoubtful, HasGuessedColumns: b.hasGuessedColumns}
 	indexes := b.nodes.assignIndexes(g)
 	if err := b.checkDeclared(indexes, g.Nodes); err != nil {
 		return nil, err

@@ -22,7 +22,7 @@ func (l *edgeList) planColumns(rows []record) error {
 		}
 	}
 
-	if err := l.plan.findEnds(l.opts.NodeColumns); err != nil {
+	if err := l.plan.findEnds(l.opts.NodeColumns, rows); err != nil {
 		return err
 	}
 	if l.plan.titles == nil {
@@ -32,6 +32,9 @@ func (l *edgeList) planColumns(rows []record) error {
 	l.maxFields = len(l.plan.titles)
 	remark, err := l.plan.planOtherColumns(&l.numbers, l.header.line)
 	l.remark("%s", remark)
+
+	_, _, hasKnownTitles := findNodeTitles(l.plan.titles)
+	l.hasGuessedColumns = !hasKnownTitles && l.opts.NodeColumns == "" && l.plan.ignored != nil
 	return err
 }
 
@@ -55,6 +58,8 @@ func (l *edgeList) planUntitled(rows []record) error {
 	if !knowsEnds && hasRelationColumn(l.sample) {
 		return errRelationColumn(l.sample)
 	}
+
+	l.hasGuessedColumns = !knowsEnds && least > 3
 
 	decided := knowsEnds || l.opts.EdgeColumn != ""
 	if !decided {

@@ -1,6 +1,9 @@
 package graphfile
 
-import "strconv"
+import (
+	"slices"
+	"strconv"
+)
 
 // counts holds the numbers of nodes and edges that a file declares in a line.
 type counts struct{ line, nodes, edges int }
@@ -38,11 +41,14 @@ func (t *textTable) hasLineOfCounts() bool {
 type countsVerdict int
 
 const (
-	areData        countsVerdict = iota // an edge, or single nodes
-	mayBeCounts                         // probably an edge, but the numbers fit the other lines too
-	areRightCounts                      // counts that match the other lines
-	areWrongCounts                      // counts that the other lines contradict
+	areData          countsVerdict = iota // an edge, or single nodes
+	mayBeRightCounts                      // probably an edge, but the numbers fit the other lines too
+	areRightCounts                        // counts that match the other lines
+	mayBeWrongCounts                      // probably an edge, but perhaps the counts of a file that is incomplete
+	areWrongCounts                        // counts that the other lines contradict
 )
+
+const mismatchDoubt = "line %d was read as an edge; as counts, it would not match the other lines"
 
 // resolveCounts decides whether the held numbers are the counts of the nodes and edges, or data. The held lines are
 // "NODES EDGES", "NODES NODES EDGES", or "NODES" with an optional second line "EDGES".
@@ -54,9 +60,9 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 
 	var verdict countsVerdict
 	if len(last.fields) == 1 {
-		verdict = l.judgeLoneNumbers(held, c)
+		verdict = l.classifyLoneNumbers(held, c)
 	} else {
-		verdict = l.judgeLine(last, c)
+		verdict = l.classifyLine(last, c)
 	}
 
 	switch verdict {
@@ -66,72 +72,144 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 		if unlisted := c.nodes - l.nodes.len(); unlisted > 0 {
 			l.remark("left out %s that no line names", amount(unlisted, "node"))
 		}
-	case mayBeCounts:
+	case mayBeRightCounts:
 		l.doubt("line %d was read as an edge (if it has the counts of nodes and edges, add --graph-header yes)", c.line)
+	case mayBeWrongCounts:
+		l.doubt(mismatchDoubt, c.line)
 	case areWrongCounts:
 		l.contradiction = &contradiction{declared: c, nodes: l.nodes.len(), edges: len(l.edges)}
 		if l.opts.Format != "" { // checkPlausible accepts the file, so the user needs a warning
-			l.doubt("the other lines contradict any counts in line %d, so it was read as data", c.line)
+			l.doubt(mismatchDoubt, c.line)
 		}
 	}
 	return verdict != areRightCounts
 }
 
-// compareCounts compares counts with the rest of the file, which may list each edge in both directions. Nothing matches
-// unless the IDs fit, that is, unless the file has edges and no ID is above the count of the nodes.
-func (l *edgeList) compareCounts(c counts) (idsFit, nodesMatch, edgesMatch bool) {
-	edges := len(l.edges)
-	if edges == 0 || l.spellings.largestID > c.nodes {
-		return false, false, false
-	}
-	return true, c.nodes == l.nodes.len(), c.edges == edges || 2*c.edges == edges
-}
-
-// judgeLoneNumbers judges one or two lines with a single number each. A line with the number n could also be the node
-// n, the last of the nodes 1 to n. So the number is taken as a count only if it does not look like the other nodes:
-// they have names, or the IDs 0 to n-1.
-func (l *edgeList) judgeLoneNumbers(held []record, c counts) countsVerdict {
-	_, nodesMatch, edgesMatch := l.compareCounts(c)
+// classifyLoneNumbers classifies one or two lines with a single number each. A line with the number n could also be the
+// node n, the last of the nodes 1 to n. So the number is taken as a count only if it does not look like the other
+// nodes: they have names, or the IDs 0 to n-1.
+func (l *edgeList) classifyLoneNumbers(held []record, c counts) countsVerdict {
 	isUnlikeNodes := !l.hasNode(held[0].fields[0]) && (l.hasNode("0") || l.spellings.hasNames())
 
 	switch {
-	case !nodesMatch || !isUnlikeNodes:
+	case !l.nodesMatch(c) || !isUnlikeNodes:
 		return areData
-	case len(held) == 1 || edgesMatch:
+	case len(held) == 1 || l.edgesMatch(c):
 		return areRightCounts
 	}
 	return areWrongCounts
 }
 
-// judgeLine judges a line with both numbers. They are right counts if both of these hold:
-//
-//   - They match the rest of the file. The count of the nodes may include nodes without edges.
-//   - The line is unlike an edge: it has another form, or would add a self-loop or a node that no other line has.
-func (l *edgeList) judgeLine(r record, c counts) countsVerdict {
-	idsFit, nodesMatch, edgesMatch := l.compareCounts(c)
-	nodeCountIsID := l.hasNode(r.fields[0])
-	edgeCountIsID := l.hasNode(r.fields[len(r.fields)-1])
-	hasOtherForm := l.hasLineOfCounts()
-
-	// If the larger number is the next unused ID, the line may well be an edge to one more node.
-	nodes := l.nodes.len()
-	isNextID := max(c.nodes, c.edges) == nodes+1 && !l.hasNode("0") && !hasOtherForm
-	countsUnlistedNodes := c.nodes > nodes && !isNextID
-	wouldAddLoop := r.fields[0] == r.fields[1]
-	isUnlikeEdge := hasOtherForm || wouldAddLoop || !nodeCountIsID || !edgeCountIsID
-
-	// As an edge, such a line would end far above all other IDs.
-	isFarFromIDs := idsFit && !edgeCountIsID && c.edges > c.nodes+1
-
+// classifyLine classifies a line with both numbers.
+func (l *edgeList) classifyLine(r record, c counts) countsVerdict {
 	switch {
-	case edgesMatch && (nodesMatch || countsUnlistedNodes) && isUnlikeEdge:
+	case l.hasRightCounts(r, c):
 		return areRightCounts
-	case edgesMatch && c.nodes >= nodes:
-		return mayBeCounts
-	case hasOtherForm, isFarFromIDs && (nodesMatch || !nodeCountIsID):
+	case l.mayHaveRightCounts(c):
+		return mayBeRightCounts
+	case l.hasWrongCounts(r, c):
 		return areWrongCounts
+	case l.mayHaveWrongCounts(c):
+		return mayBeWrongCounts
 	}
 	return areData
+}
+
+// hasRightCounts reports whether the numbers match the other lines, and their line is unlike an edge. Such a line has
+// another form than the others, or would add a self-loop or a node that no other line has.
+func (l *edgeList) hasRightCounts(r record, c counts) bool {
+	if !l.mayHaveRightCounts(c) {
+		return false
+	}
+
+	// If the larger number is the next unused ID, the line may well be an edge to one more node.
+	isNextID := max(c.nodes, c.edges) == l.nodes.len()+1 && !l.hasNode("0")
+	if isNextID && !l.nodesMatch(c) {
+		return false
+	}
+
+	wouldAddLoop := r.fields[0] == r.fields[1]
+	return l.hasLineOfCounts() || wouldAddLoop || !l.hasBothAsNodes(r)
+}
+
+// mayHaveRightCounts reports whether the numbers match the other lines. The count of the nodes may include nodes
+// without edges.
+func (l *edgeList) mayHaveRightCounts(c counts) bool {
+	return c.nodes >= l.nodes.len() && l.edgesMatch(c)
+}
+
+// hasWrongCounts reports whether numbers that do not match the other lines are counts nevertheless.
+func (l *edgeList) hasWrongCounts(r record, c counts) bool {
+	mayAddNextID := len(r.fields) == 2 && max(c.nodes, c.edges) == l.spellings.largestID+1
+
+	switch {
+	case l.listsNodesBeforeEdges(r, c):
+		return true
+	case !l.idsFit(c), l.hasBothAsNodes(r), mayAddNextID:
+		return false
+	case l.hasLineOfCounts() && len(l.edges) < c.edges: // the file is truncated
+		return true
+	}
+	return l.endsFarAboveIDs(c) && (l.nodesMatch(c) || !l.hasNode(r.fields[0]))
+}
+
+// mayHaveWrongCounts reports whether a line whose numbers do not match the other lines is unusual for an edge.
+func (l *edgeList) mayHaveWrongCounts(c counts) bool {
+	return l.hasLineOfCounts() || l.endsFarAboveIDs(c)
+}
+
+// listsNodesBeforeEdges reports whether the counts of a connected graph precede a numbered line for each node, as in
+// the format of Inet. The coordinates in these lines have been read as IDs, so the IDs need not fit the counts.
+func (l *edgeList) listsNodesBeforeEdges(r record, c counts) bool {
+	canBeConnected := c.edges >= c.nodes-1
+	if !l.hasLineOfCounts() || !canBeConnected || len(l.edges) <= c.nodes {
+		return false
+	}
+
+	rows := l.sample[1:]
+	nodeRows := rows[:min(c.nodes, len(rows))]
+	areNumbered := firstColumnCountsFrom(nodeRows, 0) || firstColumnCountsFrom(nodeRows, 1)
+	linesAddUp := len(l.edges) == c.nodes+c.edges
+	return areNumbered && (linesAddUp || !l.hasBothAsNodes(r))
+}
+
+// idsFit reports whether the other lines have edges, and no ID above the count of the nodes.
+func (l *edgeList) idsFit(c counts) bool { return len(l.edges) > 0 && l.spellings.largestID <= c.nodes }
+
+func (l *edgeList) nodesMatch(c counts) bool { return l.idsFit(c) && c.nodes == l.nodes.len() }
+
+// edgesMatch reports whether the other lines have the counted edges, either once or in both directions.
+func (l *edgeList) edgesMatch(c counts) bool {
+	if !l.idsFit(c) {
+		return false
+	}
+	return len(l.edges) == c.edges || (len(l.edges) == 2*c.edges && listsBothDirections(l.edges))
+}
+
+// listsBothDirections reports whether the edges stay the same if each of them is reversed.
+func listsBothDirections(edges [][2]int32) bool {
+	var ascending, descending []int64 // each edge as one number, with its smaller node in the upper half
+	for _, e := range edges {
+		from, to := int64(e[0]), int64(e[1])
+		if from <= to {
+			ascending = append(ascending, from<<32|to)
+		}
+		if from >= to {
+			descending = append(descending, to<<32|from)
+		}
+	}
+
+	slices.Sort(ascending)
+	slices.Sort(descending)
+	return slices.Equal(ascending, descending)
+}
+
+// endsFarAboveIDs reports whether the numbers, read as an edge, would end far above all other IDs.
+func (l *edgeList) endsFarAboveIDs(c counts) bool { return l.idsFit(c) && c.edges > c.nodes+1 }
+
+// hasBothAsNodes reports whether both numbers of a line are IDs in other lines.
+func (l *edgeList) hasBothAsNodes(r record) bool {
+	return l.hasNode(r.fields[0]) && l.hasNode(r.fields[len(r.fields)-1])
 }
 
 func (l *edgeList) hasNode(text string) bool {

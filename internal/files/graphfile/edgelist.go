@@ -62,7 +62,7 @@ func (t *textTable) readEdgeList() error {
 	hasTooFew := len(l.edges) < declared
 	hasTooMany := l.hints.konect && declared > 0 && len(l.edges) > declared
 	if hasTooFew || hasTooMany {
-		l.remark("the file declares %s, but lists %d", amount(declared, "edge"), len(l.edges))
+		l.doubt("the file declares %s, but lists %d", amount(declared, "edge"), len(l.edges))
 	}
 	if l.loneRows > 0 {
 		l.remark("found no second node in %s", amount(l.loneRows, "line"))

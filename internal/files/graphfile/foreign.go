@@ -20,7 +20,8 @@ func signatures() []signature {
 		laterLine = `(.*\n)*`
 		tomlKey   = `[A-Za-z_"][\w."-]*`
 
-		yamlNestedBlock    = yamlKey + `( .*\n` + laterLine + yamlKey + `)? *(#.*)?\n+( +|- )\S`
+		yamlNestedLine     = `( *-\s| +[\[{]| +\S.*:\s)` // an item of a list, brackets, or a key
+		yamlNestedBlock    = yamlKey + `( .*\n` + laterLine + yamlKey + `)? *(#.*)?\n` + comments + yamlNestedLine
 		yamlNestedBrackets = `(` + yamlKey + ` .*\n+)*` + yamlKey + ` +(\{|\[ *[\[{])`
 	)
 
@@ -50,8 +51,8 @@ const comments = `([ \t]*([#%].*)?\n)*`
 
 // foreignFormat returns the name of the unsupported format that the table is in, or "" if it finds none.
 func (t *textTable) foreignFormat() string {
-	// The titles above a header, or the corner of a matrix, may resemble another format.
-	if t.hasNodeTitles() || t.format == Matrix {
+	// The titles above a header, the corner of a matrix, or indented IDs may resemble another format.
+	if t.hasNodeTitles() || t.format == Matrix || t.isColonListOfIDs() {
 		return ""
 	}
 
@@ -64,6 +65,19 @@ func (t *textTable) foreignFormat() string {
 		return "METIS"
 	}
 	return ""
+}
+
+// isColonListOfIDs reports whether the table is an adjacency list with lines such as "1: 2 3", and with exactly one
+// line for each ID. In nested YAML, keys repeat, and the values are not keys.
+func (t *textTable) isColonListOfIDs() bool {
+	hasEdgesAfterColons := t.hasColons && len(t.edges) > 0
+	if !hasEdgesAfterColons || !isInteger(t.sample[0].fields[0]) {
+		return false
+	}
+
+	neighbors := neighborSets(t.sample)
+	closed, _ := checkNeighbors(neighbors)
+	return neighbors != nil && (closed || !t.sampleIsWholeFile)
 }
 
 func (s signature) matches(beginning, extension string) bool {

@@ -163,6 +163,7 @@ type columnPlan struct {
 	ends       [2]int   // the indexes of the columns of the source and the target
 	numbers    []numberField
 	attributes []attributeField
+	ignored    []string // the titles of the columns that are not read
 }
 
 // A numberField is a field that holds a number of the edge.
@@ -199,8 +200,8 @@ var leadingTitle = lazyre.New(`(?i)^(|id|index|unnamed: 0|weight|t|ts|` +
 	`(.*[_ .])?(date|time|datetime)(stamp|step|[_ .].*)?)$`)
 
 // findEnds chooses the columns of the nodes. chosen is the value of --node-columns. Without that flag and without known
-// titles, the nodes are in the first two columns, not counting a leading index, time or weight.
-func (p *columnPlan) findEnds(chosen string) (err error) {
+// titles, the nodes are in the first two columns, not counting a leading index, key, time or weight.
+func (p *columnPlan) findEnds(chosen string, rows []record) (err error) {
 	if chosen != "" {
 		first, second, _ := strings.Cut(chosen, ",")
 		if p.ends[0], err = p.findColumn("--node-columns", first); err != nil {
@@ -214,12 +215,27 @@ func (p *columnPlan) findEnds(chosen string) (err error) {
 	switch {
 	case found:
 		p.ends = [2]int{source, target}
-	case len(p.titles) > 2 && leadingTitle().MatchString(p.titles[0]):
+	case len(p.titles) > 2 && (leadingTitle().MatchString(p.titles[0]) || hasKeyColumn(rows)):
 		p.ends = [2]int{1, 2}
 	default:
 		p.ends = [2]int{0, 1}
 	}
 	return nil
+}
+
+// hasKeyColumn reports whether the first column identifies the edges: its values are all distinct and occur in neither
+// of the next two columns, while these two have names in common. The leaves of a star are distinct too, but there the
+// second column has a single value.
+func hasKeyColumn(rows []record) bool {
+	areDistinct := len(columnSet(rows, 0)) == len(rows)
+	recurs := overlap(rows, 0, 1) > 0 || overlap(rows, 0, 2) > 0
+	if !areDistinct || recurs {
+		return false
+	}
+
+	second := columnSet(rows, 1)
+	isSharedName := func(field string) bool { return second[field] && isWord(field) }
+	return len(second) > 1 && columnHas(rows, 2, isSharedName)
 }
 
 // planOtherColumns uses the titles to decide what each column holds, apart from the two columns of the nodes. It
@@ -232,7 +248,6 @@ func (p *columnPlan) planOtherColumns(numbers *edgeNumbers, line int) (remark st
 		}
 	}
 
-	var ignored []string
 	for i, title := range p.titles {
 		end, name := nodeAttribute(title)
 		switch {
@@ -244,22 +259,22 @@ func (p *columnPlan) planOtherColumns(numbers *edgeNumbers, line int) (remark st
 		case chosen < 0 && numbers.column(title, "") != nil: // a known title of numbers, such as "latency"
 			p.numbers = append(p.numbers, numberField{i, numbers.column(title, "")})
 		default:
-			ignored = append(ignored, title)
+			p.ignored = append(p.ignored, title)
 		}
 	}
-	return p.headerRemark(line, ignored), nil
+	return p.headerRemark(line), nil
 }
 
 // headerRemark says how the header in the given line was read, and names the ignored columns.
-func (p *columnPlan) headerRemark(line int, ignored []string) string {
+func (p *columnPlan) headerRemark(line int) string {
 	remark := fmt.Sprintf("line %d was read as a header", line)
 	_, _, hasKnownTitles := findNodeTitles(p.titles)
 	if !hasKnownTitles && len(p.titles) > 2 {
 		source, target := p.titles[p.ends[0]], p.titles[p.ends[1]]
 		remark += fmt.Sprintf(" with the nodes in %s and %s", table.Quote(source), table.Quote(target))
 	}
-	if len(ignored) > 0 {
-		remark += " (ignored columns: " + quoteAll(ignored) + ")"
+	if len(p.ignored) > 0 {
+		remark += " (ignored columns: " + quoteAll(p.ignored) + ")"
 	}
 	return remark
 }

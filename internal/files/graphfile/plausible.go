@@ -2,6 +2,7 @@ package graphfile
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,8 +14,8 @@ import (
 const convertHint = `convert it to GraphML, or to a list with one edge per line, such as "1 2"`
 
 // checkPlausible refuses a table whose reading is implausible. Almost any text can be read as a table of names, so a
-// reading without errors proves little. readErr is the error of the reading. It is returned unless an earlier check in
-// the list finds its cause.
+// reading without errors proves little. readErr is the error of the reading. Foreign syntax and fractions are reported
+// in its place, because they are often its cause.
 //
 // --graph-format turns the checks off. No hint names that flag, because the wrong graph would then be accepted.
 func (t *textTable) checkPlausible(readErr error) error {
@@ -41,7 +42,7 @@ func (t *textTable) checkForeign() error {
 
 // checkFractions refuses a decimal fraction as a node, because it is more likely a weight or a coordinate.
 func (t *textTable) checkFractions() error {
-	if t.fraction.text == "" || t.format == Matrix { // the labels of a matrix cannot be mistaken for its numbers
+	if t.fraction.text == "" || t.knowsNodeFields() {
 		return nil
 	}
 
@@ -52,6 +53,13 @@ func (t *textTable) checkFractions() error {
 	return table.AtLine(t.fraction.line, errNotAnID(t.fraction.text, hint))
 }
 
+// knowsNodeFields reports whether it is certain which fields are nodes: the user has chosen them, the extension names
+// the format, or they are the labels of a matrix.
+func (t *textTable) knowsNodeFields() bool {
+	isNamedByExtension := t.format == formatOfExtension(t.extension)
+	return t.opts.NodeColumns != "" || isNamedByExtension || t.format == Matrix
+}
+
 // checkCounts refuses a file that begins with counts of nodes and edges that the other lines contradict.
 func (t *textTable) checkCounts() error {
 	c := t.contradiction
@@ -59,7 +67,13 @@ func (t *textTable) checkCounts() error {
 		return nil
 	}
 
-	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge",
+	// --graph-header no would also accept a truncated file, so the hint makes the user look at the line instead.
+	ifCorrect := fmt.Sprintf("if line %d is an edge, move it below another line", c.declared.line)
+	if len(t.sample[0].fields) == 1 {
+		ifCorrect = "if the first two numbers are nodes, move them below an edge"
+	}
+
+	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; "+ifCorrect,
 		"the file declares %s and %s, but its other lines have %s and %s",
 		amount(c.declared.nodes, "node"), amount(c.declared.edges, "edge"),
 		amount(c.nodes, "node"), amount(c.edges, "edge"))

@@ -113,7 +113,10 @@ type Graph struct {
 	Reverse []float64
 
 	Remarks    []string // what was dropped or assumed
-	IsDoubtful bool     // one of the remarks names another way to read the file, which would give other edges
+	IsDoubtful bool     // one of the remarks says that the file may be incomplete, or may have been misread
+
+	// HasGuessedColumns says that only their position chose the columns of the nodes, while others were ignored.
+	HasGuessedColumns bool
 
 	valuesAreWeights bool // the values and the weights come from the same attribute
 }

@@ -80,7 +80,7 @@ func (t *textTable) read() error {
 	}
 	t.numbers.separator = t.splitter.separator
 	if t.doubtfulComment > 0 {
-		t.remark("lines that begin with # or %%, such as line %d, were read as comments (put such a name in "+
+		t.doubt("lines that begin with # or %%, such as line %d, were read as comments (put such a name in "+
 			"double quotes)", t.doubtfulComment)
 	}
 	return nil

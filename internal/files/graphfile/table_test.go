@@ -254,6 +254,7 @@ func TestBadTables(t *testing.T) {
 		"padded footer":      {"from,to,weight\na,b,2\nSource: us,,\n", `line 3: "Source: us" is the only cell`, ""},
 		"cut row":            {"from,to\n1,2\n2,3\n7", `line 4: "7" is the only cell`, "complete or delete"},
 		"title with a colon": {"Nodes: 3\n1 2 3\n", "line 2: the first line has a colon", ""},
+		"indented edges":     {"Edges:\n  1 2\n", "line 2: the first line has a colon", "is a title"},
 		"table of nodes":     {"Id,Label,timeset\n0,Myriel,\n", "the file is a table of nodes", "table of the edges"},
 		"header alone":       {"source,target\n", "the file has no nodes", ""},
 		"comments only":      {"# nothing\n\n", "the file has no nodes", ""},
