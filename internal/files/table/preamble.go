@@ -138,20 +138,39 @@ func withoutMarkdown(line string) string {
 	return withoutEmphasis(line)
 }
 
-// emphasis matches a cell that begins with emphasized text or with code, such as "**Oslo**" or "_90_ ms". The groups
-// are the text without the marks, and the rest of the cell. Marks within a word, as in rtt_avg, are no emphasis.
-var emphasis = lazyre.New("^ *[*_`]+([^*_` ].*?)[*_`]+( .*)?$")
+// emphasisMarks are the characters with which Markdown encloses emphasized text and code.
+const emphasisMarks = "*_`"
 
 func withoutEmphasis(row string) string {
-	if !strings.ContainsAny(row, "*_`") {
+	if !strings.ContainsAny(row, emphasisMarks) {
 		return row
 	}
 
 	cells := strings.Split(row, "|")
 	for i, cell := range cells {
-		cells[i] = emphasis().ReplaceAllString(cell, "$1$2")
+		cells[i] = withoutMarks(cell)
 	}
 	return strings.Join(cells, "|")
+}
+
+// openingMarks matches the marks at the start of a cell. Marks after a backtick are part of the code.
+var openingMarks = lazyre.New("^[*_]{0,3}`{0,3}")
+
+// withoutMarks removes the marks from a cell that begins with emphasized text or with code, such as "**Oslo**" or
+// "_90_ ms". The closing marks must mirror the opening marks, and must end a word.
+func withoutMarks(cell string) string {
+	trimmed := strings.TrimSpace(cell)
+	for opening := openingMarks().FindString(trimmed); opening != ""; opening = opening[:len(opening)-1] {
+		closing := []byte(opening)
+		slices.Reverse(closing)
+
+		inner, rest, isClosed := strings.Cut(trimmed[len(opening):]+" ", string(closing)+" ")
+		hasText := strings.Trim(inner, emphasisMarks) != "" && inner[0] != ' '
+		if isClosed && hasText {
+			return strings.TrimSpace(inner + " " + rest)
+		}
+	}
+	return cell
 }
 
 // aside matches the parts of a title in which a separator does not count: text in quotes, a trailing comment, and text
