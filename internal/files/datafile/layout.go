@@ -158,8 +158,8 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 	}
 
 	hint := "give a name from the header, or the number of the column, from 1"
-	if near := text.Nearest(label, first.Cells); len(near) > 0 {
-		hint = "did you mean " + quote(near[0]) + "?"
+	if near := text.Closest(label, first.Cells); len(near) > 0 {
+		hint = "did you mean " + text.Or(quoteEach(near)) + "?"
 	}
 	return 0, problem.Usagef("--label %s: line %d has no column of this name", quote(label), first.Line).
 		WithHint(hint)
@@ -261,4 +261,11 @@ func hasNumber(cells []string) bool { return slices.ContainsFunc(cells, isNumber
 func quote(cell string) string {
 	valid := strings.ToValidUTF8(cell, "\uFFFD")
 	return `"` + text.Printable(text.Excerpt(valid, 40)) + `"`
+}
+
+func quoteEach(cells []string) (quoted []string) {
+	for _, cell := range cells {
+		quoted = append(quoted, quote(cell))
+	}
+	return quoted
 }

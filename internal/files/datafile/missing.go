@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"fmt"
+	"slices"
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/table"
@@ -14,10 +15,13 @@ type incompleteRows struct {
 	rows     int
 	byColumn map[int]int // how many rows lack the value of each column
 	worst    int         // the column that lacks the most values
+
+	// classMarks holds the marks, such as NA, that stood for a missing class. The user may have meant them as classes.
+	classMarks []string
 }
 
-// add counts a row that lacks the values of the given columns.
-func (r *incompleteRows) add(columns []int) {
+// add counts a row that lacks the values of the given columns. label is its cell in the column of the classes.
+func (r *incompleteRows) add(columns []int, label string) {
 	if r.byColumn == nil {
 		r.byColumn = make(map[int]int)
 	}
@@ -28,6 +32,11 @@ func (r *incompleteRows) add(columns []int) {
 		if r.byColumn[column] > r.byColumn[r.worst] {
 			r.worst = column
 		}
+	}
+
+	isMark := label != "" && isMissing(label)
+	if isMark && !slices.Contains(r.classMarks, label) {
+		r.classMarks = append(r.classMarks, label)
 	}
 }
 
@@ -50,6 +59,11 @@ func (b *builder) describeIncomplete() string {
 		where = "most often in"
 	}
 	all := b.incomplete.rows + len(b.table.Classes)
-	return fmt.Sprintf("left out %s of %s for a missing value, %s %s", text.Thousands(b.incomplete.rows),
+	description := fmt.Sprintf("left out %s of %s for a missing value, %s %s", text.Thousands(b.incomplete.rows),
 		text.Amount(all, "row"), where, b.columnName(b.incomplete.worst))
+
+	if marks := b.incomplete.classMarks; marks != nil {
+		description += "; a class counts as missing if it is " + text.Or(quoteEach(marks))
+	}
+	return description
 }

@@ -81,6 +81,7 @@ type builder struct {
 	marks  table.Marks // the decimal marks of the numbers
 
 	incomplete incompleteRows
+	seenLabels []string // like labels, but including the rows that are left out
 }
 
 func (b *builder) add(row table.Row) error {
@@ -97,8 +98,11 @@ func (b *builder) add(row table.Row) error {
 	if err := b.checkNumbers(row); err != nil {
 		return err
 	}
+	if err := b.checkLabel(row.Line, row.Cells[b.label]); err != nil {
+		return err
+	}
 	if missing := b.missingColumns(row); missing != nil {
-		b.incomplete.add(missing)
+		b.incomplete.add(missing, row.Cells[b.label])
 		return nil
 	}
 	if len(b.table.Values)+b.table.Features > dataset.MaxCells {
@@ -109,7 +113,8 @@ func (b *builder) add(row table.Row) error {
 	for i, column := range b.features {
 		b.table.Values = append(b.table.Values, b.valueOf(i, row.Cells[column]))
 	}
-	return b.addLabel(row.Line, row.Cells[b.label])
+	b.addLabel(row.Cells[b.label])
+	return nil
 }
 
 // checkNumbers refuses a row in which a numeric feature is neither a number nor missing. It also applies to a row that
@@ -144,19 +149,29 @@ func (b *builder) valueOf(i int, cell string) float64 {
 	return x
 }
 
-func (b *builder) addLabel(line int, cell string) error {
+// checkLabel refuses a third class. It also applies to a row that is left out, because a whole class may lack a value.
+func (b *builder) checkLabel(line int, cell string) error {
+	label := canonicalLabel(cell)
+	if isMissing(cell) || slices.Contains(b.seenLabels, label) {
+		return nil
+	}
+	if len(b.seenLabels) == 2 {
+		return b.cellError(line, b.label, "%s is a third class, after %s and %s", quote(cell),
+			quote(b.seenLabels[0]), quote(b.seenLabels[1])).WithHint(b.labelHint())
+	}
+
+	b.seenLabels = append(b.seenLabels, label)
+	return nil
+}
+
+func (b *builder) addLabel(cell string) {
 	label := canonicalLabel(cell)
 	if !slices.Contains(b.labels, label) {
-		if len(b.labels) == 2 {
-			return b.cellError(line, b.label, "%s is a third class, after %s and %s", quote(cell),
-				quote(b.labels[0]), quote(b.labels[1])).WithHint(b.labelHint())
-		}
 		b.labels = append(b.labels, label)
 	}
 
 	classNumber := slices.Index(b.labels, label)
 	b.table.Classes = append(b.table.Classes, uint8(classNumber))
-	return nil
 }
 
 func (b *builder) cellError(line, column int, format string, args ...any) *problem.Error {

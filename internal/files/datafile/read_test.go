@@ -148,13 +148,14 @@ func TestHeaderOfJoinedPandasFrames(t *testing.T) {
 }
 
 func TestRowsWithMissingValuesAreLeftOut(t *testing.T) {
+	const markOfClass = `a class counts as missing if it is "NA"`
 	rows := tableOf("", plain)
 	want, err := Read(strings.NewReader(rows), "")
 	require.NoError(t, err)
 	for content, remark := range map[string]string{
 		"#N/A,2,0\n" + rows:                   "1 of 13 rows for a missing value, in column 1",
 		"5,2,\n" + rows:                       "1 of 13 rows for a missing value, in column 3",
-		rows + ",2,third class\n":             "1 of 13 rows for a missing value, in column 1",
+		rows + "1,2,NA\n":                     "1 of 13 rows for a missing value, in column 3; " + markOfClass,
 		"a,b,c\n" + rows + "1,NaN,1\n?,?,0\n": `2 of 14 rows for a missing value, most often in column 2 ("b")`,
 	} {
 		got, err := Read(strings.NewReader(content), "")
@@ -184,6 +185,8 @@ func TestBadTables(t *testing.T) {
 		{"1,x,0\n" + rows, "", `line 1, column 2: "x" is not a number`},
 		{"x,y,0\n" + rows, "", `line 1, column 1: "x" is not a number`},
 		{"5,2,typo\n" + rows, "", `line 9, column 3: "1" is a third class, after "typo" and "0"`},
+		{rows + ",2,2\n", "", `line 13, column 3: "2" is a third class, after "0" and "1"`},
+		{",2,2\n" + rows, "", `"1" is a third class, after "2" and "0"`},
 		{rows + "x,,1\n", "", `line 13, column 1: "x" is not a number`},
 		{"a,b,c\n1,,0\n2,,1\n,,1\n", "", `no row is complete; left out 3 of 3 rows for a missing value, most often in ` +
 			`column 2 ("b")`},
@@ -209,6 +212,13 @@ func TestBadTables(t *testing.T) {
 		if assert.ErrorContains(t, err, c.want) {
 			assert.NotEmpty(t, problem.HintOf(err), c.want)
 		}
+	}
+}
+
+func TestAMistypedLabelGetsTheClosestNames(t *testing.T) {
+	for label, want := range map[string]string{"clas": `did you mean "cls" or "class"?`, "y": "give a name"} {
+		_, err := Read(strings.NewReader("a,cls,class\n"+tableOf("", plain)), label)
+		assert.Contains(t, problem.HintOf(err), want)
 	}
 }
 
