@@ -95,8 +95,12 @@ func hasShortestDiagonal(square []table.Row) bool {
 	return true
 }
 
-// readList reads a list that has its places and times in the given columns.
-func readList(lines []table.Row, columns listColumns, format timeFormat) (*Matrix, error) {
+// readList reads a list that has its places and times in the given columns. flags says which of them the user chose.
+func readList(lines []table.Row, columns listColumns, flags Columns, format timeFormat) (*Matrix, error) {
+	if err := columns.checkTimeTitle(lines[0], flags); err != nil {
+		return nil, err
+	}
+
 	remark := columns.remark(lines[0])
 	lines = columns.keep(lines)
 
@@ -149,6 +153,7 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 // setMeans gives each direction of a pair the mean of its times in the lines. Gaps do not count.
 func (m *Matrix) setMeans(lines []table.Row, format timeFormat) error {
 	repeats := make(map[[2]int32]int) // how many times a direction has in addition to its first
+	missing := 0                      // the gaps between two different places
 	for _, l := range lines {
 		latency, err := format.parse(l.Line, l.Cells[2])
 		if err != nil {
@@ -158,7 +163,9 @@ func (m *Matrix) setMeans(lines []table.Row, format timeFormat) error {
 		from, _ := m.row(l.Cells[0])
 		to, _ := m.row(l.Cells[1])
 		switch sum := &m.times[from][to]; {
+		case latency == gap && from == to: // a place needs no time to itself
 		case latency == gap:
+			missing++
 		case *sum == gap:
 			*sum = latency
 		default:
@@ -172,6 +179,9 @@ func (m *Matrix) setMeans(lines []table.Row, format timeFormat) error {
 	}
 	if len(repeats) > 0 {
 		m.remarks = append(m.remarks, "averaged the times of "+text.Amount(len(repeats), "repeated pair"))
+	}
+	if missing > 0 {
+		m.remarks = append(m.remarks, "skipped "+text.Amount(missing, "missing time"))
 	}
 	return nil
 }

@@ -25,12 +25,12 @@ var (
 	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
 	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
 
-	// otherTitle matches a title such as rtt_count, which timeTitle matches too, but whose column has no latencies.
-	otherTitle = lazyre.New(`(?i)std|dev|jitter|count|cnt|loss|sent|received|stamp`)
+	// otherTitle matches a title such as rtt_count, whose column has no latencies even if timeTitle matches too.
+	otherTitle = lazyre.New(`(?i)(^|\PL)(std|(std?|m)?dev|deviation|jitter|counts?|cnt|loss|(time)?stamp)(\PL|$)`)
 
 	// fallbackTitle matches a title that counts only if timeTitle matches no other. A column "time" beside a column
-	// "rtt" has timestamps, and the extremes say less than the mean.
-	fallbackTitle = lazyre.New(`(?i)^time$|min|max`)
+	// "rtt" has timestamps, ping_sent counts packets, and the extremes say less than the mean.
+	fallbackTitle = lazyre.New(`(?i)^time$|\PL(sent|received|min|max|minimum|maximum)(\PL|$)`)
 )
 
 // listColumns holds the indexes of the columns of a list.
@@ -155,11 +155,16 @@ func findTimes(header table.Row, chosen string) ([]int, error) {
 	}
 
 	times := columnsMatching(header.Cells, timeTitle())
-	times = slices.DeleteFunc(times, func(i int) bool { return otherTitle().MatchString(header.Cells[i]) })
+	times = withoutMatching(times, header.Cells, otherTitle())
 	if len(times) > 1 {
-		times = slices.DeleteFunc(times, func(i int) bool { return fallbackTitle().MatchString(header.Cells[i]) })
+		times = withoutMatching(times, header.Cells, fallbackTitle())
 	}
 	return times, nil
+}
+
+// withoutMatching removes the columns whose cells in the header match a title.
+func withoutMatching(columns []int, header []string, title *regexp.Regexp) []int {
+	return slices.DeleteFunc(columns, func(column int) bool { return title.MatchString(header[column]) })
 }
 
 // columnsMatching returns the indexes of the cells of a header that match a title.
@@ -193,12 +198,24 @@ func chosenColumn(header table.Row, flag, name string) (int, error) {
 	return column, nil
 }
 
-const columnsHint = "begin the list with a header such as from,to,count,rtt, or choose the columns with " +
-	"--node-columns and --edge-column; with a topology file, these flags apply only to that file"
+// columnsHint begins with the step that always works. With a topology file, the column flags apply only to that file.
+const columnsHint = "begin the list with a header that has from, to and only one title of times, such as " +
+	"from,to,count,rtt, and give each sample its own line\n" +
+	"unless the topology is a file, --node-columns and --edge-column can choose the columns instead"
 
 func unknownColumnsError(first table.Row) error {
 	return table.Hinted(columnsHint, "a list needs exactly one column of times and two of places, but line %d does "+
 		"not say which of its %d columns these are", first.Line, len(first.Cells))
+}
+
+// checkTimeTitle refuses a column of times whose title names something else, unless --edge-column has chosen it.
+func (c listColumns) checkTimeTitle(first table.Row, given Columns) error {
+	title := first.Cells[c.time]
+	if given.Time != "" || !otherTitle().MatchString(title) {
+		return nil
+	}
+	return table.Hinted("use a list with latencies; if the column has them, give it the title rtt or latency",
+		"the title %s says that the column has no latencies", quoted(title))
 }
 
 // keep reduces the lines to the columns from, to and time, in this order.

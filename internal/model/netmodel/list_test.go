@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/problem"
 )
 
 const statistics = "land1,land2,rtt_cnt,rtt_avg,rtt_std,rtt_min,rtt_max\na,b,3,30,1,29,31\nb,c,5,50,2,48,52\n"
@@ -19,7 +21,7 @@ func TestTheColumnsOfAList(t *testing.T) {
 	}{
 		"plain":                            {"from,to,rtt\na,b,30\nb,c,50\n", Columns{}, means, ""},
 		"a place with the title of a time": {"ms b 30\nb ms 50\n", Columns{}, "ms|b: - 30 / 50 -", ""},
-		"a doubtful title": {"from,to,rtt_std\na,b,30\nb,c,50\n", Columns{}, means,
+		"a doubtful title": {"from,to,rtt_std\na,b,30\nb,c,50\n", Columns{Time: "3"}, means,
 			`read the times in column "rtt_std", and the places in "from" and "to"`},
 		"statistics": {statistics, Columns{}, means,
 			`read the times in column "rtt_avg", and the places in "land1" and "land2"`},
@@ -31,7 +33,8 @@ func TestTheColumnsOfAList(t *testing.T) {
 			`read the times in column "time", and the places in "source" and "dest"; ` +
 				"averaged the times of 1 repeated pair"},
 		"failed samples do not count": {"a b -1\na b 20\na b 0\na b 20\nA B 50\nb a 7\nb a NA\n", Columns{},
-			"a|b: - 30 / 7 -", "averaged the times of 1 repeated pair"},
+			"a|b: - 30 / 7 -", "averaged the times of 1 repeated pair; skipped 3 missing times"},
+		"missing times": {"from,to,rtt\na,a,0\na,b,30\nb,c,50\na,c,\n", Columns{}, means, "skipped 1 missing time"},
 		"a chosen time": {statistics, Columns{Time: "RTT_MIN"}, minima,
 			`read the times in column "rtt_min", and the places in "land1" and "land2"`},
 		"chosen places": {"rtt,v,u,n\n30,2,1,9\n", Columns{Places: "u, v"}, "1|2: - 30 / - -",
@@ -50,9 +53,37 @@ func TestTheColumnsOfAList(t *testing.T) {
 	}
 }
 
+func TestOnlyWholeWordsRuleOutATitle(t *testing.T) {
+	for _, titles := range []string{
+		"n,rtt_received", "n,latency_device_ms", "n,ping_country", "ping_sent,rtt", "rtt_stddev,rtt",
+		"time,latency_admin",
+	} {
+		m, err := ReadMatrix(strings.NewReader("to,from,"+titles+"\nb,a,3,30\n"), 0, Columns{})
+		require.NoError(t, err, titles)
+		assert.Equal(t, "a|b: - 30 / - -", show(m), titles)
+	}
+}
+
+func TestACountIsNoTime(t *testing.T) {
+	for _, title := range []string{"rtt_count", "rtt_std", "loss"} {
+		for _, columns := range []Columns{{}, {Places: "1,2"}} {
+			_, err := ReadMatrix(strings.NewReader("from,to,"+title+"\na,b,3\n"), 0, columns)
+			assert.ErrorContains(t, err, "says that the column has no latencies", title)
+		}
+	}
+}
+
+func TestSamplesInColumnsGetAStepWithoutFlags(t *testing.T) {
+	_, err := ReadMatrix(strings.NewReader("from,to,Ping 1,Ping 2,Ping 3\na,b,3,4,5\n"), 0, Columns{})
+	step, _, _ := strings.Cut(problem.HintOf(err), "\n")
+	assert.Contains(t, step, "only one title of times")
+	assert.NotContains(t, step, "--")
+}
+
 func TestAmbiguousListsAreRefused(t *testing.T) {
 	for name, content := range map[string]string{
 		"a count is no time":     "src,dst,rtt_count,p50\na,b,3,9\n",
+		"perhaps timestamps":     "src,dst,time,rtt_received\na,b,3,9\n",
 		"two means":              "src,dst,rtt_mean,rtt_median\na,b,3,9\n",
 		"two pairs of names":     "a,b,c,d,rtt\nu,v,p,q,3\nv,w,q,p,4\n",
 		"IDs or zones":           "src_id,dst_id,src_zone,dst_zone,rtt\n1,2,N,S,3\n2,3,S,N,4\n",

@@ -92,7 +92,7 @@ func readTable(t *table.Table, format timeFormat, given Columns) (*Matrix, error
 	case err != nil:
 		return nil, err
 	case found:
-		return readList(lines, columns, format)
+		return readList(lines, columns, given, format)
 	case given.areGiven():
 		return nil, unknownColumnsError(lines[0])
 	}
@@ -107,7 +107,7 @@ func readTable(t *table.Table, format timeFormat, given Columns) (*Matrix, error
 	if err := checkThirdColumn(lines[0]); err != nil {
 		return nil, err
 	}
-	return readList(lines, plainColumns(), format)
+	return readList(lines, plainColumns(), given, format)
 }
 
 // newMatrix returns a matrix of gaps.

@@ -152,6 +152,10 @@ func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id in
 	}
 
 	if missing == nil {
+		// A misspelled place in a list leaves its node with other times, so the user must hear of it.
+		if unused := in.Matrix.unusedLabels(p); unused != nil {
+			p.how += "; there is no node for " + someLabels(unused)
+		}
 		return p, nil
 	}
 
@@ -161,6 +165,21 @@ func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id in
 	}
 	return p, in.matrixError(hint, "it has no row for %s of the graph: %s", text.Amount(len(missing), "node"),
 		someNodes(file, missing))
+}
+
+// unusedLabels returns the labels of the rows that have no node.
+func (m *Matrix) unusedLabels(p Placement) (labels []string) {
+	hasNode := make([]bool, m.Size)
+	for _, row := range p.rowOf {
+		hasNode[row] = true
+	}
+
+	for row, label := range m.Labels {
+		if !hasNode[row] {
+			labels = append(labels, label)
+		}
+	}
+	return labels
 }
 
 // placeNumbered assigns nodes without regard to their names: by ID if the labels allow it, and otherwise in order.
@@ -202,9 +221,9 @@ func (m *Matrix) labelHint(label string) string {
 	if m.Labels == nil {
 		return "its rows have no labels; add a first line with the names of the columns"
 	}
-	near := text.Nearest(label, m.Labels)
+	near := text.Closest(label, m.Labels)
 	if m.hasNames() && len(near) > 0 {
-		return "the nearest label to " + quoted(label) + " is " + quoted(near[0])
+		return quoted(label) + " resembles " + someLabels(near)
 	}
 	return "its labels are " + someLabels(m.Labels)
 }

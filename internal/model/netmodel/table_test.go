@@ -97,6 +97,9 @@ func TestNodesGetTheirRows(t *testing.T) {
 			kind: "full", n: 8}, []int{2, 6}, times{{2, 3}: 150 * ms, {3, 8}: 4 * ms}, `2 in "nrt" and 6 in "iad"`},
 		"names": {matrixCase{matrix: regions, flags: oneWay, kind: "file", n: 2,
 			file: topology.FileInfo{Names: []string{"nrt", "Fra"}}}, nil, times{{1, 2}: 230 * ms}, "by name"},
+		"a misspelled place": {matrixCase{matrix: "Wien Graz 5\nVienna Graz 9\n", flags: oneWay, kind: "file", n: 2,
+			file: topology.FileInfo{Names: []string{"Graz", "Wien"}}}, nil, times{{2, 1}: 5 * ms},
+			`there is no node for "Vienna"`},
 		"IDs in the file": {matrixCase{matrix: "0 5 11\n5 7 12\n", flags: oneWay, kind: "file", n: 2,
 			file: topology.FileInfo{IDs: []int{5, 7}}}, nil, times{{1, 2}: 12 * ms}, "by ID"},
 		"labels from 0": {matrixCase{matrix: "0 1 11\n1 2 12\n", flags: oneWay, kind: "line"}, nil,
@@ -150,6 +153,12 @@ func TestInputsThatDoNotFit(t *testing.T) {
 		_, _, _, err := tc.table(t)
 		assert.ErrorContains(t, err, want)
 	}
+}
+
+func TestAMissingLabelGetsTheClosestLabels(t *testing.T) {
+	m := &Matrix{Labels: []string{"ab", "fra", "frb"}}
+	assert.Equal(t, `"frc" resembles "fra" and "frb"`, m.labelHint("frc"))
+	assert.Equal(t, `its labels are "ab", "fra" and "frb"`, m.labelHint("xy"))
 }
 
 func square(t *testing.T) *topology.Graph {
