@@ -151,7 +151,7 @@ func runTrial(cfg Config) (string, error) {
 // checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.
 func (s *simulation) checkIsDone(ctx context.Context) error {
 	deliveries := len(s.tally.deliveries)
-	s.runOn(ctx)
+	s.runLonger(ctx)
 	if len(s.tally.deliveries) == deliveries {
 		return nil
 	}
@@ -160,8 +160,8 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 			"announcements and requests need their Kind.Role")
 }
 
-// runOn lets the nodes continue for some rounds after the end of the run.
-func (s *simulation) runOn(ctx context.Context) {
+// runLonger lets the nodes continue for some rounds after the end of the run.
+func (s *simulation) runLonger(ctx context.Context) {
 	const laterRounds = 10
 	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
 	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))

@@ -46,7 +46,7 @@ func runPaused(cfg Config, meanwhile func() error) (string, error) {
 		if isRepeatable && s.measuredText() != before {
 			return sharedStateError(cfg.Protocol)
 		}
-		s.runOn(ctx)
+		s.runLonger(ctx)
 		outcome = hasher.Hex() + s.measuredText()
 		return nil
 	})
