@@ -241,8 +241,16 @@ func (f *faults) end(c *fault.Change) *linkBreak {
 
 // resetLinks tells the nodes that links have broken, and restores the links at once.
 func (f *faults) resetLinks(b linkBreaks) {
-	f.notify(gossip.LinkDown, f.workingLinks(b))
-	f.notify(gossip.LinkUp, f.linksToRestore(b))
+	broken := f.workingLinks(b)
+	restored := f.linksToRestore(b)
+	if len(broken) > 0 || len(restored) > 0 {
+		for _, each := range b {
+			f.watch.Notice(each.number)
+		}
+	}
+
+	f.notify(gossip.LinkDown, broken)
+	f.notify(gossip.LinkUp, restored)
 }
 
 // workingLinks lists both ends of the links that are up and that b breaks in at least one direction.

@@ -48,8 +48,12 @@ func (f *faults) applyTogether(changes []*fault.Change) {
 
 	for _, c := range changes {
 		faster := c.ApplyTo(&f.sim.links.Model)
-		if faster != nil {
-			f.sim.shortenDelays(faster)
+		if faster == nil {
+			continue
+		}
+		hasChanged := f.sim.shortenDelays(faster)
+		if hasChanged {
+			f.watch.Meet(c.Number)
 		}
 	}
 

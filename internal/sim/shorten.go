@@ -4,8 +4,8 @@ import "gossip/internal/model/link"
 
 // shortenDelays is called when a fault that delayed links has ended. It makes the packets in flight on these links
 // arrive no later than a packet that is sent now. All packets of a link get the same deadline, so they keep their
-// order.
-func (s *simulation) shortenDelays(faster link.Filter) {
+// order. It reports whether it has changed any packet.
+func (s *simulation) shortenDelays(faster link.Filter) (hasChanged bool) {
 	late := s.queue.remove(func(e *event) bool {
 		return e.isArrival() && faster(int(e.from), int(e.to)) && e.at > s.links.deadline(e.from, e.to, s.now)
 	})
@@ -15,22 +15,27 @@ func (s *simulation) shortenDelays(faster link.Filter) {
 		s.queue.push(e)
 		s.links.limitLastArrival(e.from, e.to, e.at, s.now)
 	}
-	s.uplinks.forgetStreamDelays(faster)
+
+	hasForgotten := s.uplinks.forgetStreamDelays(faster)
+	return len(late) > 0 || hasForgotten
 }
 
 // forgetStreamDelays clears the TCP delay of the packets that wait in an uplink for a link that has become faster.
 // Their latency is drawn when they leave, but their TCP delay was computed from the round trips of the slower link.
-func (u *uplinks) forgetStreamDelays(faster link.Filter) {
+// It reports whether any packet had such a delay.
+func (u *uplinks) forgetStreamDelays(faster link.Filter) (hasForgotten bool) {
 	for from, up := range u.busy {
 		if up == nil {
 			continue
 		}
 		up.Update(func(d *departure) {
-			if faster(from, int(d.to)) {
+			if d.stream.delay > 0 && faster(from, int(d.to)) {
 				d.stream.delay = 0
+				hasForgotten = true
 			}
 		})
 	}
+	return hasForgotten
 }
 
 // deadline returns the arrival time of an empty packet that is sent now and need not wait for earlier packets to

@@ -185,12 +185,13 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	}
 }
 
-// lose drops a packet that is already on its way.
+// lose drops a packet that is already on its way. It is recordLoss, but also tells the watch of the faults.
 func (s *simulation) lose(from, to uint32, p *gossip.Packet) {
 	s.faults.watch.Lose(int(from), int(to))
 	s.recordLoss(from, to, p)
 }
 
+// recordLoss counts and traces a lost packet. Only transmit calls it directly, because it has told the watch already.
 func (s *simulation) recordLoss(from, to uint32, p *gossip.Packet) {
 	s.tally.countLost(from, p)
 	s.observe(trace.Lost, from, to, p)

@@ -140,6 +140,10 @@ func (u *uplinks) wake(from uint32) {
 			continue
 		}
 
+		if s.faults.watch.IsWaiting() {
+			s.faults.watch.Delay(int(from), int(d.to))
+		}
+
 		packet := u.take(d)
 		s.links.setPacket(packet, 0, s.members.on) // the size does not matter after the uplink
 		s.links.isFromUplink = true

@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -100,3 +101,12 @@ func (c Change) amount() float64 {
 	}
 	return 0
 }
+
+// TypedAs returns the fault with the text that the user has typed for it.
+func (f Fault) TypedAs(text string) Fault {
+	f.typed = strings.Join(strings.Fields(text), " ")
+	return f
+}
+
+// Typed returns the text of TypedAs, or else String.
+func (f Fault) Typed() string { return cmp.Or(f.typed, f.String()) }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 )
 
 // Idleness says why a fault touches nothing. It is the predicate of a sentence whose subject is the fault, or "" if the
@@ -16,6 +15,7 @@ const noEffect = "has no effect, because "
 // The reasons that follow from a timeline and a network; see Fault.WhyIdle.
 const (
 	SelectsNoNode Idleness = noEffect + "it selects no node"
+	NoDuration    Idleness = noEffect + "it ends when it begins"
 	NeutralAmount Idleness = noEffect + `the value after "by" changes nothing`
 	NoneDown      Idleness = noEffect + "none of its nodes is down"
 	AlreadyDown   Idleness = noEffect + "its nodes are down already"
@@ -30,6 +30,7 @@ const (
 const (
 	AfterEnd        Idleness = noEffect + "it begins after the run has ended"
 	AfterLastPacket Idleness = "affects no packet, because it begins after the messages have spread"
+	OnlyCounts      Idleness = "only changes which nodes are counted, because it begins after the messages have spread"
 	NoPacket        Idleness = "affects no packet, because none takes its links while it lasts"
 	NoDatagram      Idleness = "affects no packet, because no datagram takes its links while it lasts"
 )
@@ -65,10 +66,10 @@ func (p Plan) WhyIdle(line Timeline, s Scene, observed map[int]Idleness) map[int
 
 // WhyIdle returns the reason why the fault touches nothing, given the changes that it has in a timeline.
 func (f Fault) WhyIdle(changes Timeline, s Scene) Idleness {
-	switch {
-	case f.hasNeutralAmount():
-		return NeutralAmount
-	case len(changes) == 0:
+	if reason := f.WhyAlwaysIdle(s.HasDatagrams); reason != "" {
+		return reason
+	}
+	if len(changes) == 0 {
 		return f.whyNoChange()
 	}
 
@@ -76,10 +77,23 @@ func (f Fault) WhyIdle(changes Timeline, s Scene) Idleness {
 	switch {
 	case begin.Kind == Slow && !s.HasLatency:
 		return NoLatency
-	case begin.IsOnUDP && !s.HasDatagrams:
-		return NoMembership
 	case s.Peers != nil && begin.missesAllLinks(s.Peers):
 		return NoLink
+	}
+	return ""
+}
+
+// WhyAlwaysIdle is like WhyIdle, but finds only the reasons that need neither a timeline nor the links.
+func (f Fault) WhyAlwaysIdle(hasDatagrams bool) Idleness {
+	switch {
+	case f.hasNeutralAmount():
+		return NeutralAmount
+	case f.isEmpty:
+		return NoDuration
+	case f.drawsZero():
+		return SelectsNoNode
+	case f.isOnUDP && !hasDatagrams:
+		return NoMembership
 	}
 	return ""
 }
@@ -87,8 +101,6 @@ func (f Fault) WhyIdle(changes Timeline, s Scene) Idleness {
 // whyNoChange returns the reason why a timeline has no change of the fault.
 func (f Fault) whyNoChange() Idleness {
 	switch {
-	case f.isEmpty, f.drawsZero():
-		return SelectsNoNode
 	case f.Kind == Up.Fault() && !f.targets[0].isDrawn():
 		return NoneDown
 	case f.kind().separator != "":
@@ -131,12 +143,3 @@ func (c Change) missesAllLinks(peersOf func(id int) []int) bool {
 	}
 	return true
 }
-
-// TypedAs returns the fault with the text that the user has typed for it.
-func (f Fault) TypedAs(text string) Fault {
-	f.typed = strings.Join(strings.Fields(text), " ")
-	return f
-}
-
-// Typed returns the text of TypedAs, or else String.
-func (f Fault) Typed() string { return cmp.Or(f.typed, f.String()) }

@@ -25,6 +25,9 @@ type unmetFault struct {
 // Apply records a change. isLate says that the run would be over without the faults that are still to come.
 func (w *Watch) Apply(c *Change, isLate bool) {
 	if w.begun[c.Number] {
+		if c.Kind == Up { // the nodes return without their messages
+			w.Meet(c.Number)
+		}
 		for i := range w.unmet {
 			if w.unmet[i].number == c.Number {
 				w.unmet[i].isActive = c.Kind.End() != 0 // the change begins a further occurrence
@@ -48,7 +51,7 @@ func (w *Watch) Apply(c *Change, isLate bool) {
 	}
 }
 
-// IsWaiting reports whether a fault has yet to meet a packet. Only then do Pass and Lose have anything to do.
+// IsWaiting reports whether a fault has yet to meet a packet. Only then do packets need to be reported.
 func (w *Watch) IsWaiting() bool { return len(w.unmet) > 0 }
 
 // Pass records that the rules in force are applied to a packet. from and to are node indexes.
@@ -59,6 +62,31 @@ func (w *Watch) Pass(from, to int, isDatagram bool) {
 		}
 		return f.isActive && f.links.Has(from, to) && (isDatagram || !f.isOnUDP)
 	})
+}
+
+// Delay records that only the delays in force are applied to a packet, as when it leaves an uplink.
+func (w *Watch) Delay(from, to int) {
+	w.unmet = slices.DeleteFunc(w.unmet, func(f unmetFault) bool {
+		if f.links == nil {
+			return true
+		}
+		isDelay := f.kind == Slow || f.kind == Lag
+		return isDelay && f.isActive && f.links.Has(from, to)
+	})
+}
+
+// Meet records that the fault with a number has had an effect.
+func (w *Watch) Meet(number int) {
+	w.unmet = slices.DeleteFunc(w.unmet, func(f unmetFault) bool { return f.number == number })
+}
+
+// Notice records that nodes have learned of the fault with a number. Any later packet may be their reaction to it.
+func (w *Watch) Notice(number int) {
+	for i := range w.unmet {
+		if w.unmet[i].number == number {
+			w.unmet[i].links = nil
+		}
+	}
 }
 
 // Lose records that a packet was lost on its way. The cause may be a cut that has begun or ended since it was sent, and
@@ -82,7 +110,11 @@ func (w *Watch) Idle(line Timeline) map[int]Idleness {
 		}
 	}
 	for _, f := range w.unmet {
+		// Metrics count only the nodes that are live and honest.
+		changesCount := slices.Contains([]ChangeKind{Down, Up, Drop, Corrupt, Lie}, f.kind)
 		switch {
+		case f.isLate && changesCount:
+			reasons[f.number] = OnlyCounts
 		case f.isLate:
 			reasons[f.number] = AfterLastPacket
 		case f.isOnUDP:

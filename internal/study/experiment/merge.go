@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -166,6 +167,9 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			},
 		}
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)
+		if run.IdleFaults == nil { // the part may be from a release that does not record them
+			run.IdleFaults = alwaysIdleFaults(d.Points[r.Index/d.Runs])
+		}
 
 		for name, value := range r.Metrics {
 			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
@@ -176,4 +180,22 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 		made[r.Index] = run
 	}
 	return nil
+}
+
+// alwaysIdleFaults returns the reasons for Run.IdleFaults that follow from the settings of a point alone. The other
+// reasons need the graph or the latency matrix, whose files Merge does not read.
+func alwaysIdleFaults(p scenario.Point) (reasons map[int]fault.Idleness) {
+	hasDatagrams := p.Setup.Protocol.HasMembership() || p.Setup.Links.Datagrams
+	for number, f := range p.Setup.Faults {
+		reason := f.WhyAlwaysIdle(hasDatagrams)
+		if reason == "" {
+			continue
+		}
+
+		if reasons == nil {
+			reasons = make(map[int]fault.Idleness)
+		}
+		reasons[number] = reason
+	}
+	return reasons
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/fault"
 	"gossip/internal/study/scenario"
 )
 
@@ -48,4 +49,17 @@ func TestMergeRefusesWrongRuns(t *testing.T) {
 			assert.ErrorContains(t, err, tt.want)
 		})
 	}
+}
+
+// The parts of earlier releases do not record idle faults.
+func TestMergeFindsTheFaultsThatAreAlwaysIdle(t *testing.T) {
+	d, err := ParseDesign("ring", "-n", "20", "--fault", "cut 1 -> 2 on udp", "--runs", "1", "--seed", "1")
+	require.NoError(t, err)
+	p, err := d.RunShard(t.Context(), Shard{1, 1}, nil)
+	require.NoError(t, err)
+	p.Runs[0].IdleFaults = nil
+
+	made := make([]*Run, 1)
+	require.NoError(t, p.placeRuns(made, d))
+	assert.Equal(t, map[int]fault.Idleness{0: fault.NoMembership}, made[0].IdleFaults)
 }

@@ -47,6 +47,10 @@ func TestAFaultThatTouchesNothingSaysWhy(t *testing.T) {
 		{"", []string{"crash 3 for 1ms", "restart all at 2ms"}, fault.NoneDown},
 		{"", []string{"partition 50% from 2s"}, fault.AfterLastPacket},
 		{"--until 1s", []string{"crash 3 at 2s"}, fault.AfterEnd},
+		{"", []string{"crash 50% at 30s"}, fault.OnlyCounts},
+		{"", []string{"drop 3 at 30s"}, fault.OnlyCounts},
+		{"--until 1s", []string{"drop 3 at 2s for 1s"}, fault.AfterEnd},
+		{"", []string{"pause 3 at 1s,2s for 0s"}, fault.NoDuration},
 		{"--latency 0s", []string{"slow 2 by 10"}, fault.NoLatency},
 	} {
 		want := c.want.Note(c.faults[len(c.faults)-1])
@@ -61,6 +65,17 @@ func TestAFaultThatTouchesSomethingHasNoNote(t *testing.T) {
 	} {
 		assert.Empty(t, notesWithFaults(t, "", f), f)
 	}
+}
+
+func TestAFaultThatActsIndirectlyHasNoNote(t *testing.T) {
+	assert.Empty(t, notesWithFaults(t, "--upload 10KB --size 10KB --latency 10ms", "slow 1 by 100 at 500ms"),
+		"the packet is in the uplink when the fault begins")
+	assert.Empty(t, notesWithFaults(t, "", "crash 2 at 0s for 1s", "cut 3 -> 4 at 5s for 1s"),
+		"the nodes reconcile when the end of the cut resets their link")
+	assert.Empty(t, notesWithFaults(t, "--protocol rumor", "crash 2 at 30s for 1s"),
+		"the node returns without the message")
+	assert.Empty(t, notesWithFaults(t, "--latency 1s..2s --messages 5 --from all", "slow all by 2 at 1ms for 1ms"),
+		"the end of the fault lets packets in flight arrive earlier")
 }
 
 func TestANoteCountsTheRunsOfAnIdleFault(t *testing.T) {
