@@ -104,10 +104,18 @@ func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
 }
 
 // parsePercentages reads fractions of nodes or packets. The percent sign of the last value applies to the numbers
-// before it. Without that sign, only 0 and the start of a range may omit theirs.
+// before it, except to those between 0 and 1, which flags such as --loss read as fractions. In any case, 0 and the
+// start of a range may omit their sign.
 func parsePercentages(list string) ([]settings.Value, error) {
-	list, _ = settings.WithFinalUnit(list)
 	list = rangeStart.ReplaceAllString(list, "$1$2%..") // 10..50% becomes 10%..50%
+	list, bare := settings.WithFinalUnit(list)
+	for _, number := range bare {
+		x, _ := strconv.ParseFloat(number, 64) // WithFinalUnit returns only numbers
+		if 0 < x && x < 1 {
+			return nil, fmt.Errorf("%s is ambiguous, because it may be a fraction or a percentage; "+
+				"give each number a percent sign, as in %s", number, list)
+		}
+	}
 
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",: ", r) }
 	numbers := strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator)
@@ -155,7 +163,7 @@ func (s *Scenario) setFaults(setup *Setup, values Combination) error {
 			return problem.Usagef("the fault %q cannot be used with --synchronous", f).
 				WithHint("synchronous rounds do not model delays; omit the fault or --synchronous")
 		}
-		setup.Faults = append(setup.Faults, f)
+		setup.Faults = append(setup.Faults, f.TypedAs(text))
 	}
 	return checkFaults(setup.Faults, setup.Topology.N)
 }
@@ -189,9 +197,8 @@ func (w *Sweep) Faults() []string {
 
 // TypedFaults lists the faults in the user's words and units.
 func (w *Sweep) TypedFaults() (texts []string) {
-	for _, typed := range w.Scenario.FaultTexts() {
-		singleSpaced := strings.Join(strings.Fields(typed), " ")
-		texts = append(texts, text.Printable(singleSpaced))
+	for _, f := range w.Points[0].Setup.Faults {
+		texts = append(texts, text.Printable(f.Typed()))
 	}
 	return texts
 }

@@ -13,7 +13,9 @@ func TestTheFinalUnitOfAList(t *testing.T) {
 		want       []float64
 	}{
 		{"--fault", "crash 0,60,70%", []float64{0, 0.6, 0.7}},
-		{"--fault", "crash 0.5,1,2%", []float64{0.005, 0.01, 0.02}},
+		{"--fault", "crash 0.5%,1,2%", []float64{0.005, 0.01, 0.02}},
+		{"--fault", "crash 0.5..1%:0.5%", []float64{0.005, 0.01}},
+		{"--fault", "crash 10,20%", []float64{0.1, 0.2}},
 		{"--fault", "cut 1 -> rest by 20,50%", []float64{0.2, 0.5}},
 		{"--fault", "crash 2 at 1,2s", []float64{1, 2}},
 		{"--loss", "0,10,20%", []float64{0, 0.1, 0.2}},
@@ -51,6 +53,8 @@ func TestAnAmbiguousListIsRefused(t *testing.T) {
 		{"--loss", "1..5%:1%", "write 1%..5%:1%"},
 		{"--latency", "10,500ms,2s", "as in 10ms"},
 		{"--fault", "crash 10%,20", "as in 20%"},
+		{"--fault", "crash 0.5,1,2%", "as in 0.5%,1%,2%"},
+		{"--fault", "cut 1 -> 2 by 0.1,20%", "as in 0.1%,20%"},
 	} {
 		_, err := Parse(c[0], c[1])
 		assert.ErrorContains(t, err, c[2])
