@@ -2,6 +2,7 @@ package settings
 
 import (
 	"errors"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -125,21 +126,27 @@ func File(noun string, keywords ...string) Domain {
 	return d
 }
 
-// anyNumber is a keyword of File that matches every number.
+// anyNumber is a keyword of File that matches every number, unless a file has that name.
 const anyNumber = "NUMBER"
 
 // NamesFile reports whether a value is the path of an input file. In a scenario file, such a path is relative to the
-// scenario file. No output may overwrite an input file.
-func (d Domain) NamesFile(value string) bool {
+// scenario file. No output may overwrite an input file. dir is the directory of the scenario file with a final
+// separator, or "".
+func (d Domain) NamesFile(value, dir string) bool {
 	matches := func(keyword string) bool {
 		if keyword == anyNumber {
 			_, err := strconv.ParseFloat(value, 64)
-			return err == nil
+			return err == nil && !isFile(value) && !isFile(dir+value)
 		}
 		isPrefix := strings.HasSuffix(keyword, ":")
 		return value == keyword || (isPrefix && strings.HasPrefix(value, keyword))
 	}
 	return d.isFile && value != "" && !slices.ContainsFunc(d.keywords, matches)
+}
+
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
 }
 
 // unchecked returns a domain that accepts any list of names as one value, and only corrects their spelling. The

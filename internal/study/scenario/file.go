@@ -220,7 +220,7 @@ func (f *scenarioFile) setValue(key string, value any) error {
 	if list, isList := value.([]any); isList && key == "upload" && settings.HasClasses(arg) {
 		arg = joinUploads(list) // commas already separate the classes within each value
 	}
-	if setting := f.scenario.Flag(key); setting != nil && setting.Domain.NamesFile(arg) {
+	if f.namesFile(key, arg) {
 		var err error
 		if arg, err = f.findInput(key, arg); err != nil {
 			return err

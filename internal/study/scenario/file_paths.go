@@ -68,6 +68,18 @@ func (f *scenarioFile) setTopology(value any) error {
 	return err
 }
 
+// namesFile reports whether the value of a key is the path of an input file. A file that results have recorded counts
+// even if it is missing, so that a name such as 5 is not read as a number.
+func (f *scenarioFile) namesFile(key, value string) bool {
+	setting := f.scenario.Flag(key)
+	if setting == nil {
+		return false
+	}
+
+	isRecorded := func(in Input) bool { return in.Key == key && in.Path == value }
+	return slices.ContainsFunc(f.inputs, isRecorded) || setting.Domain.NamesFile(value, f.directory())
+}
+
 // findInput returns the location of the input file that a key names. A relative path is looked up beside the scenario
 // file first, and then in the working directory. The scenario can also be the JSON results of an earlier run. If these
 // have recorded the input file, findInput looks for the file with the recorded hash.
@@ -131,7 +143,7 @@ type InputFile struct{ Flag, Path string }
 // InputFiles returns the files that the settings name, except the topology file.
 func (s *Scenario) InputFiles() (files []InputFile) {
 	for _, f := range s.All {
-		if path := f.String(); f.Domain.NamesFile(path) {
+		if path := f.String(); f.Domain.NamesFile(path, "") {
 			files = append(files, InputFile{f.Name, path})
 		}
 	}

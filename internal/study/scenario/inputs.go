@@ -38,7 +38,8 @@ func (v Values) ForNodes(n int, seed uint64) []float64 {
 	return values
 }
 
-// readValues reads the argument of --values: ids, uniform, uniform:LOW..HIGH, a number, or the name of a file.
+// readValues reads the argument of --values: ids, uniform, uniform:LOW..HIGH, a number, or the name of a file. If a
+// file has a number as its name, the file is read.
 func readValues(name string) (Values, error) {
 	const hint = "--values takes ids, uniform, uniform:0..100, a number, or a file with one number per line"
 	switch name {
@@ -58,7 +59,10 @@ func readValues(name string) (Values, error) {
 		return Values{Uniform: true, Low: ends[0], High: ends[1]}, nil
 	}
 
-	if _, err := strconv.ParseFloat(name, 64); err == nil {
+	_, numberErr := strconv.ParseFloat(name, 64)
+	info, fileErr := os.Stat(name)
+	isFile := fileErr == nil && !info.IsDir()
+	if numberErr == nil && !isFile {
 		return sameValues(name)
 	}
 
@@ -77,11 +81,6 @@ func readValues(name string) (Values, error) {
 
 // sameValues returns the values that give every node the same number.
 func sameValues(number string) (Values, error) {
-	if info, err := os.Stat(number); err == nil && !info.IsDir() {
-		return Values{}, problem.Usagef("--values %s is both a number and the name of a file", number).
-			WithHint(fmt.Sprintf("write ./%s for the file, or uniform:%[1]s..%[1]s for the number", number))
-	}
-
 	numbers, err := readNumbers(strings.NewReader(number))
 	if err != nil {
 		return Values{}, problem.Usagef("--values %s: it must be a number from %g to %g",

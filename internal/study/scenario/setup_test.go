@@ -150,14 +150,27 @@ func TestANumberIsTheValueOfEveryNode(t *testing.T) {
 	values, err := readValues("-2.5")
 	require.NoError(t, err)
 	assert.Equal(t, []float64{-2.5, -2.5, -2.5}, values.ForNodes(3, 1))
-	assert.False(t, Simulation().Flag("values").Domain.NamesFile("-2.5"))
+	assert.False(t, Simulation().Flag("values").Domain.NamesFile("-2.5", ""))
 
 	_, err = readValues("NaN")
 	assert.ErrorContains(t, err, "it must be a number from")
+}
 
-	require.NoError(t, os.WriteFile("7", []byte("1\n"), 0o600))
-	_, err = readValues("7")
-	assert.ErrorContains(t, err, "both a number and the name of a file")
+func TestAFileOfValuesMayHaveANumberAsItsName(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("study", 0o700))
+	scenario := []byte(`values = "5"`)
+	require.NoError(t, os.WriteFile("study/a.toml", scenario, 0o600))
+	require.NoError(t, os.WriteFile("study/5", []byte("4\n"), 0o600))
+	s := Simulation()
+	require.NoError(t, s.ReadFile("study/a.toml", scenario))
+	assert.Equal(t, []InputFile{{"values", "study/5"}}, s.InputFiles())
+
+	require.NoError(t, os.WriteFile("7", []byte("1\n2\n3\n"), 0o600))
+	assert.True(t, s.Flag("values").Domain.NamesFile("7", ""))
+	values, err := readValues("7")
+	require.NoError(t, err)
+	assert.Equal(t, []float64{1, 2, 3}, values.Listed)
 }
 
 // Texts of all sizes have the right length.

@@ -103,7 +103,7 @@ func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 		return value
 	}
 
-	if flag.Domain.NamesFile(value) {
+	if flag.Domain.NamesFile(value, dir) {
 		return findBeside(dir, value)
 	}
 	return value
