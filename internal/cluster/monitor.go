@@ -16,8 +16,8 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// A Monitor finds the nodes that have ended or are suspended, although their Network has sent them no such signal.
-// Any goroutine may use it, also while the Network applies faults.
+// A Monitor finds the nodes that have ended or are suspended, although their Network has not crashed or paused
+// them. Any goroutine may use it, also while the Network applies faults.
 type Monitor struct {
 	dir statedir.NetworkDir
 

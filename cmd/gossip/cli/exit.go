@@ -59,7 +59,7 @@ func exitCodes() []exitCode {
 		{
 			Code:    exitInconclusive,
 			Meaning: "inconclusive",
-			Text:    "inconclusive: the machine was too loaded for a verdict",
+			Text:    "inconclusive: the machine was frozen, or too loaded for a verdict",
 		},
 		{Code: exitNotRunning, Meaning: "network not running", Text: "the network is not running"},
 		{

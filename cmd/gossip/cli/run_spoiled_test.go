@@ -96,11 +96,24 @@ func TestAFrozenRunIsInconclusive(t *testing.T) {
 	run, _ := startEndlessSweep(t, "-o", "csv")
 	process := proc.Process{PID: run.Process.Pid}
 	process.StartTime, _ = proc.StartTime(process.PID)
-	require.NoError(t, process.SignalAndWait(syscall.SIGSTOP))
-	<-time.After(4 * time.Second) // a longer freeze has the same result
-	require.NoError(t, run.Process.Signal(syscall.SIGCONT))
+	ended := make(chan error, 1)
+	go func() { ended <- run.Wait() }()
 
-	require.Error(t, run.Wait())
+	// A freeze during the start of the nodes does not count, and nothing shows when the start is over. So freeze the
+	// command until it ends.
+	var runErr error
+	for runErr == nil {
+		_ = process.SignalAndWait(syscall.SIGSTOP) // the command may have just ended
+		<-time.After(4 * time.Second)              // a longer freeze has the same result
+		_ = run.Process.Signal(syscall.SIGCONT)
+
+		select {
+		case runErr = <-ended:
+			require.Error(t, runErr)
+		case <-time.After(2 * time.Second):
+		}
+	}
+
 	assert.Equal(t, exitInconclusive, run.ProcessState.ExitCode())
 	assert.Contains(t, fmt.Sprint(run.Stderr), "was frozen for")
 	assert.Contains(t, fmt.Sprint(run.Stdout), "coverage", "the first run is reported")

@@ -18,7 +18,7 @@ const (
 	TimedOut                 // a node did not reply in time, or a lock was not released
 	Invalid                  // the command line or the request is wrong
 	Missed                   // a goal was not met, such as a coverage
-	Inconclusive             // the machine was too loaded for a verdict
+	Inconclusive             // the machine was frozen, or too loaded for a verdict
 )
 
 func (k Kind) Error() string {

@@ -51,7 +51,7 @@ func GuardAgainstFreeze(ctx context.Context, measure func(context.Context) error
 	return Guard(ctx, GuardInterval, freezeCheck(time.Now), measure)
 }
 
-// freezeCheck returns a check for Guard that fails if it is called much too late.
+// freezeCheck returns a check for Guard that fails if it is called much later than GuardInterval after its last call.
 func freezeCheck(now func() time.Time) func() error {
 	last := now()
 	return func() error {
@@ -60,12 +60,13 @@ func freezeCheck(now func() time.Time) func() error {
 		gap := time.Duration(current.UnixNano() - last.UnixNano())
 		last = current
 
-		if gap < minFreeze {
+		stall := gap - GuardInterval
+		if stall < minFreeze {
 			return nil
 		}
 		return &problem.Error{
 			Kind: problem.Inconclusive,
-			Text: fmt.Sprintf("the machine or this command was frozen for %v", gap.Round(time.Second)),
+			Text: fmt.Sprintf("the machine or this command was frozen for %v", stall.Round(time.Second)),
 			Hint: "the times would be wrong; repeat the command when nothing suspends it",
 		}
 	}

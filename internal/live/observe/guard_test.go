@@ -44,6 +44,9 @@ func TestOnlyAStallOfSecondsIsAFreeze(t *testing.T) {
 		assert.NoError(t, check())
 	}
 
+	now = now.Add(GuardInterval + minFreeze - time.Millisecond)
+	assert.NoError(t, check(), "the wait between two checks is no stall")
+
 	now = now.Add(8 * time.Second)
 	err := check()
 	assert.EqualError(t, err, "the machine or this command was frozen for 8s")

@@ -92,18 +92,18 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 		return outcome{}, fmt.Errorf("create the state directory of the network: %w", err)
 	}
 
+	stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
+	p.running, err = stateDir.Start(ctx, p.startOptions())
+	if err != nil {
+		return outcome{}, errors.Join(err, os.RemoveAll(dir))
+	}
+
+	// A stall during the start does no harm, because no time is measured yet.
 	var real outcome
 	err = observe.GuardAgainstFreeze(ctx, func(ctx context.Context) (err error) {
-		stateDir := cluster.StateDir{Path: dir, Executable: p.options.Program}
-		if p.running, err = stateDir.Start(ctx, p.startOptions()); err != nil {
-			return err
-		}
 		real, err = p.measureMonitored(ctx)
 		return err
 	})
-	if p.running == nil {
-		return outcome{}, errors.Join(err, os.RemoveAll(dir))
-	}
 
 	// Report the root cause: an interrupt or a panic also makes the measurement fail.
 	err = cmp.Or(ctx.Err(), p.running.ProtocolPanic(), err)
