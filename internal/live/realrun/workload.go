@@ -45,8 +45,9 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 		return real, err
 	}
 	if p.RunsIdle() && !p.Protocol.HasMembership() { // with a membership, awaitDetection waits for the limit
-		wait.Sleep(ctx, p.Until-time.Since(p.faultsBegan))
-		p.expired = true
+		if err := p.waitWhileNodesAct(ctx); err != nil {
+			return real, err
+		}
 	}
 
 	after, err := p.sentTraffic(ctx)
@@ -71,6 +72,39 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 		err = p.awaitDetection(ctx, &real.Result)
 	}
 	return real, err
+}
+
+// waitWhileNodesAct waits until the time limit of the run, or until no node has a timer. Without timers, a quiet
+// network stays quiet, and the simulator ends the run too.
+func (p *processes) waitWhileNodesAct(ctx context.Context) error {
+	const interval = 250 * time.Millisecond
+	end := p.faultsBegan.Add(p.Until)
+	for {
+		hasTimers, err := p.hasTimers(ctx)
+		if err != nil || !hasTimers {
+			return err
+		}
+
+		wait.Sleep(ctx, min(interval, time.Until(end)))
+		if !time.Now().Before(end) {
+			p.expired = true
+			return nil
+		}
+	}
+}
+
+// hasTimers reports whether the protocol has set a timer at any node.
+func (p *processes) hasTimers(ctx context.Context) (bool, error) {
+	for _, c := range p.clients {
+		s, err := request(ctx, c.Identity().Node, c.Status)
+		if err != nil {
+			return false, err
+		}
+		if s.Timers > 0 {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // publishAll publishes all messages and applies the faults, each at its time. Faults at time 0 are in force before
