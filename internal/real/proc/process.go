@@ -80,7 +80,7 @@ func (p Process) read() (processInfo, error) {
 	case startDiffers && !hasNodeCommand:
 		return processInfo{}, ErrEnded // another process has the ID
 	case info.zombie:
-		reap(p.PID)
+		p.reap()
 		return info, ErrEnded
 	case !hasStartTime:
 		return info, errNoStartTime
