@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -132,31 +131,6 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 
 // printNotes says how the settings were understood. Text gets only the most important notes, and JSON all.
 func (o *compareOptions) printNotes(c *cli) {
-	const maxNotes = 2
-	notes := o.notes(c.wantsJSON())
-	if c.wantsJSON() {
-		c.noteEach(notes...)
-		return
-	}
-
-	if hidden := len(notes) - maxNotes; hidden > 0 {
-		notes = notes[:maxNotes]
-		notes[maxNotes-1] += " (-o json prints " + text.Count(hidden, "more note") + ")"
-	}
-	for _, note := range notes {
-		const indent = "  "
-		lines := text.Wrap("note: "+text.Printable(note), text.Width-len(indent))
-		c.note("%s", strings.Join(lines, "\n"+indent))
-	}
-
-	notePresetSettings(c, &o.network.Preset, o.network.Topology)
-	o.network.noteSeed(c)
-}
-
-// notes returns all notes, the most important first: how the input was read, what distorts or limits the results, and
-// which settings were ignored or adapted.
-func (o *compareOptions) notes(isForJSON bool) []string {
-	network, sweep := &o.network, o.network.sweep
 	workload := gossip.Workload{
 		Nodes:        o.Nodes,
 		Messages:     min(o.Load.Count, 1), // the messages are published one at a time
@@ -164,14 +138,16 @@ func (o *compareOptions) notes(isForJSON bool) []string {
 		LosesPackets: o.Links.LosesPackets(),
 		ChangesTexts: o.Faults.Has(fault.Corrupt) && !o.Node.Signed,
 	}
-
-	var fileNote string
-	if !isForJSON { // JSON has the field file_ids
-		fileNote = o.Graph.FileInfo().Note()
+	caveats := slices.Concat(o.Protocol.Notes(workload), o.network.sweep.Notes)
+	notes := o.network.notes(c, caveats)
+	if c.wantsJSON() {
+		c.noteEach(notes...)
+		return
 	}
 
-	notes := slices.Concat([]string{fileNote}, network.InputNotes, sweep.NetworkNotes,
-		o.Protocol.Notes(workload), sweep.Notes,
-		sweep.UnusedNotes, sweep.ParamNotes, network.Preset.Notes, []string{sweep.TopologyNote, network.dataNote()})
-	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
+	for _, line := range text.NoteLines(notes, text.MaxNotes) {
+		c.note("%s", line)
+	}
+	notePresetSettings(c, &o.network.Preset, o.network.Topology)
+	o.network.noteSeed(c)
 }

@@ -135,27 +135,41 @@ func (a *networkArgs) checkOverwrite(flag, output string, otherInputs ...string)
 
 // printNotes says how the settings were understood.
 func (a *networkArgs) printNotes(c *cli) {
-	sweep := a.sweep
-	c.noteEach(slices.Concat(a.InputNotes, sweep.UnusedNotes, sweep.ParamNotes)...)
-	if note := a.dataNote(); note != "" {
-		c.noteEach(note)
+	var caveats []string
+	if !c.wantsJSON() {
+		caveats = a.sweep.Notes
+	}
+	c.noteEach(a.notes(c, caveats)...)
+
+	if !c.quiet {
+		notePresetSettings(c, &a.Preset, a.Topology)
+		a.noteSeed(c)
+	}
+}
+
+// notes returns the printable notes, the most important first: how the input was read, what distorts or limits the
+// results, and which settings were ignored or adapted. caveats are the notes of the command on its results.
+func (a *networkArgs) notes(c *cli, caveats []string) (notes []string) {
+	add := func(isWanted bool, texts ...string) {
+		for _, note := range texts {
+			if isWanted && note != "" {
+				notes = append(notes, text.Printable(note))
+			}
+		}
 	}
 
-	if c.quiet {
-		return
-	}
-
-	c.noteEach(sweep.NetworkNotes...)
-	for _, note := range sweep.Notes {
-		c.noteUnlessJSON("note: %s", note)
-	}
-	notePreset(c, &a.Preset, a.Topology)
-	if sweep.TopologyNote != "" {
-		c.noteEach(sweep.TopologyNote)
-	}
-
-	a.noteSeed(c)
-	noteGraphFile(c, a.graph.FileInfo())
+	const always = true
+	unlessQuiet := !c.quiet
+	add(unlessQuiet && !c.wantsJSON(), a.graph.FileInfo().Note()) // JSON has the field file_ids
+	add(always, a.InputNotes...)
+	add(unlessQuiet, a.sweep.NetworkNotes...)
+	add(unlessQuiet, caveats...)
+	add(always, a.sweep.UnusedNotes...)
+	add(always, a.sweep.ParamNotes...)
+	add(unlessQuiet, a.Preset.Notes...)
+	add(unlessQuiet, a.sweep.TopologyNote)
+	add(always, a.dataNote())
+	return notes
 }
 
 // dataNote describes the training data. It returns "" if there is none.

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -250,25 +249,17 @@ func (r Compared) addLinkRows(head *text.Table, p text.Page) {
 
 // writeMetrics writes the table of metrics. It leaves out the units if the table would be too wide with them.
 func (r Compared) writeMetrics(p text.Page) error {
-	rows := r.metricRows()
-	var widths text.Columns
-	for _, row := range rows {
-		widths.Fit(row...)
+	withUnits := text.Table{Keys: 1}
+	withoutUnits := text.Table{Keys: 1}
+	for _, row := range r.metricRows() {
+		withUnits.Row(row...)
+		withoutUnits.Row(row[:len(row)-1]...)
 	}
-	isTooWide := func(row []string) bool {
-		line := strings.TrimSuffix(widths.Line(row...), "\n")
-		return utf8.RuneCountInString(line) > text.Width
-	}
-	hasUnits := !slices.ContainsFunc(rows, isTooWide)
 
-	t := text.Table{Keys: 1}
-	for _, row := range rows {
-		if !hasUnits {
-			row = row[:len(row)-1]
-		}
-		t.Row(row...)
+	if withUnits.Fits() {
+		return withUnits.Write(p)
 	}
-	return t.Write(p)
+	return withoutUnits.Write(p)
 }
 
 // metricRows returns the cells of the table of metrics, beginning with its head. The last column has the units.
