@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/text"
 )
@@ -18,9 +17,6 @@ const (
 	changesReading                   // without the note, a reader could draw a wrong conclusion
 	background                       // the note adds a fact that few readers need
 )
-
-// maxNotes is the number of notes that a reader is shown. Notes that explain empty results may exceed it.
-const maxNotes = 2
 
 // A note is a sentence about the results. A note with cells is a caveat about these cells alone.
 type note struct {
@@ -108,11 +104,17 @@ func (r *Report) settingNotes() []note {
 // origin.
 func (r *Report) notesWithoutHead(shown []string) []note {
 	notes := r.notes(shown)
-	firstOther := 0
-	for firstOther < len(notes) && notes[firstOther].importance == explainsEmpty {
-		firstOther++
+	return slices.Insert(notes, countExplanations(notes), r.unusualOriginNotes(shown)...)
+}
+
+// countExplanations counts the notes that explain empty results. They come first in a sorted list.
+func countExplanations(notes []note) (count int) {
+	for _, n := range notes {
+		if n.importance == explainsEmpty {
+			count++
+		}
 	}
-	return slices.Insert(notes, firstOther, r.unusualOriginNotes(shown)...)
+	return count
 }
 
 // isAboutSomePoints reports whether a note is a caveat about some points with runs, but not about all of them.
@@ -178,16 +180,14 @@ func (f footnotes) write(page text.Page) {
 	t.Write(page)
 }
 
-// noteLines returns the most important notes, wrapped for a terminal, and then a line that counts the others.
-func (r *Report) noteLines(notes []note) (lines []string) {
-	for i, n := range notes {
-		if i >= maxNotes && n.importance != explainsEmpty {
-			return append(lines, "-o json has "+text.Count(len(notes)-i, "more note")+".")
-		}
-		wrapped := text.Wrap("note: "+r.unmarkedText(n), text.Width)
-		lines = append(lines, strings.Join(wrapped, "\n"))
+// noteLines returns the most important notes, wrapped for a terminal, and then a line that counts the others. It shows
+// all notes that explain empty results, even if there are more than text.MaxNotes.
+func (r *Report) noteLines(notes []note) []string {
+	var texts []string
+	for _, n := range notes {
+		texts = append(texts, r.unmarkedText(n))
 	}
-	return lines
+	return text.NoteLines(texts, max(text.MaxNotes, countExplanations(notes)))
 }
 
 // CSVNotes returns the lines that accompany CSV output, which has no place for notes.
