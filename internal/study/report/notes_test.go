@@ -137,7 +137,8 @@ func TestTheOriginIsNamed(t *testing.T) {
 }
 
 func TestRandomOriginsAreLive(t *testing.T) {
-	for _, fault := range []string{"crash 1..15", "crash 1..15 from 500ms to 1s", "crash 80%", "churn 50% every 100ms for 2s"} {
+	faults := []string{"crash 1..15", "crash 1..15 from 500ms to 1s", "crash 80%", "churn 50% every 100ms for 2s"}
+	for _, fault := range faults {
 		r := reportOf(t, designOf(t, "full --from random --messages 40 --rate 20 --runs 5", fault))
 		assert.Equal(t, 40.0, r.Points[0].Metrics["accepted"].Min, fault)
 	}
