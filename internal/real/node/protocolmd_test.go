@@ -93,6 +93,9 @@ func TestTheExamplesInTheProtocol(t *testing.T) {
 			nw := launch(t, map[int][]int{4: {9, 12}, 9: {4}}, func(c *Config) {
 				c.Protocol, c.StartID, c.StopTimeout = protocolOf("rumor", nil), "5e0c", 20*time.Millisecond
 				c.Founder = true
+				if verb == "/STATUS" { // the example has the field "spreading", so the node must not lose interest
+					c.Protocol = protocolOf("rumor", map[string]string{"stop": "never"})
+				}
 				if verb == "/LOCATE" || verb == "/RING" || verb == "/EVICT" {
 					asMember(t, "phi", "1h")(c)
 				}
