@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -282,11 +283,13 @@ func withTopology(settings url.Values, value string) url.Values {
 	return withSize(changed, min(sizeOf(changed), maxSize))
 }
 
-// needsLargestComponent reports whether the topology "file PATH" is valid only with --largest-component.
+// needsLargestComponent reports whether the topology "file PATH" is valid only with --largest-component. It is
+// false if the error does not suggest that flag, because the file may then have been misread.
 func needsLargestComponent(fileTopology string) bool {
 	whole := url.Values{"topology": {fileTopology}}
 	largest := with(whole, "largest-component", "true")
-	return Check(whole) != nil && Check(largest) == nil
+	isSuggested := strings.Contains(problem.HintOf(Check(whole)), "--largest-component")
+	return isSuggested && Check(largest) == nil
 }
 
 // graphFlags returns the flags that apply to only one kind of topology.
