@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -22,8 +21,6 @@ type UploadClasses struct {
 	text    string // the value as it was given
 	classes []uploadClass
 	rest    int64 // the rate of the nodes in no class; 0 means unlimited
-
-	rateTexts map[int64]string // the rates of the classes as they were typed, by bytes per second
 }
 
 // uploadClass is a set of nodes and their rate. The nodes are either listed or drawn at random.
@@ -52,7 +49,6 @@ func ParseUpload(value string) (u UploadClasses, err error) {
 
 // parseClasses reads a list of classes into u.
 func (u *UploadClasses) parseClasses(value string) error {
-	u.rateTexts = make(map[int64]string)
 	value = strings.ReplaceAll(value, "%:", "%=") // 20%:1Gbit is accepted too
 
 	// A comma may separate two classes, or two nodes of one class, as in 1,7=1Gbit. So a part without a rate is the
@@ -72,7 +68,6 @@ func (u *UploadClasses) parseClasses(value string) error {
 		if err != nil {
 			return err
 		}
-		u.rateTexts[class.rate] = strings.TrimSpace(rateText)
 		totalPercent += class.percent
 		nodes = ""
 
@@ -156,9 +151,6 @@ func (u UploadClasses) Slowest() int64 {
 	}
 	return slowest
 }
-
-// RateText returns the rate of a class as it was given.
-func (u UploadClasses) RateText(rate int64) string { return cmp.Or(u.rateTexts[rate], "unlimited") }
 
 // ResolveNames returns a copy of the classes in which the names of nodes are replaced by their IDs.
 func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {
