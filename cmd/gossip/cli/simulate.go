@@ -135,8 +135,8 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
 			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
-			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
-			"otherwise t_last")
+			"end_time for aggregation (relative_error if lost mass biases it), t_agree for writes, coverage if a "+
+			"swept fault lowers it, and otherwise t_last")
 
 	registerCompletions(cmd, map[string]completer{
 		"trace":       completeFiles(),
