@@ -12,7 +12,7 @@ import (
 type Delta struct {
 	Seen    []Seen   `json:"seen,omitempty"`    // the versions that the delta covers, besides those of the Entries
 	Entries []*Entry `json:"entries,omitempty"` // the entries of each owner ascend by version
-	More    bool     `json:"more,omitempty"`    // this is only a part, because the rest exceeded the size budget
+	More    bool     `json:"more,omitempty"`    // more entries follow, which did not fit the size budget
 	Reset   bool     `json:"reset,omitempty"`   // the receiver asked for all entries, so unlisted ones are deleted
 }
 

@@ -143,7 +143,9 @@ func (id ID) hash() uint64 {
 type Entry struct {
 	ID
 	Write
-	Time int64 `json:"time"` // in Unix ns; later than the time of every entry that the owner had seen
+
+	// Time is the time of the write in Unix ns. It is later than the time of every entry that the owner had seen.
+	Time int64 `json:"time"`
 
 	// Saw names, for a write to a set element, the writes to that element that the writer had seen. It has only the
 	// last such write of each owner. In an Undo, Saw instead names the last addition that is deleted.

@@ -10,8 +10,10 @@ import (
 // owner, which starts at 0. An owner has several rows only if a damaged journal has lost some versions.
 type Seen struct {
 	ID
-	After     uint64 `json:"after,omitempty"`
-	Forgotten uint64 `json:"forgotten,omitempty"` // in a Delta: the version of the owner's last expired tombstone
+	After uint64 `json:"after,omitempty"`
+
+	// Forgotten is the version of the owner's last expired tombstone. It is set only in a Delta.
+	Forgotten uint64 `json:"forgotten,omitempty"`
 }
 
 // seenOf returns the range that has only the version of one entry.

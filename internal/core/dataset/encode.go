@@ -56,7 +56,9 @@ func Decode(b []byte) (*Set, error) {
 	}
 
 	count := func(k int) int64 { return int64(binary.LittleEndian.Uint32(b[len(magic)+countSize*k:])) }
-	features, trainRows, testRows := count(0), count(1), count(2)
+	features := count(0)
+	trainRows := count(1)
+	testRows := count(2)
 	rowSize := classSize + valueSize*features
 	if features > MaxFeatures || (trainRows+testRows)*rowSize != int64(end-headerSize) {
 		return nil, errDamaged

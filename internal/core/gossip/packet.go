@@ -17,7 +17,9 @@ type Packet struct {
 	SumWeight       SumWeight
 	Relays          uint8    // relay limit, 1 to MaxRelays
 	ControlPriority Priority // the priority of a control packet, set by the node; drivers call Packet.Priority instead
-	Number          uint16   // with ValueContent, it matches a reply to its request; in a Poke, it is Dropped or 0
+
+	// Number matches a reply to its request in a packet with ValueContent. In a Poke, Number is Dropped or 0.
+	Number uint16
 }
 
 // Set copies q to p, field by field. That is faster than *p = *q if the fields of q were written only a moment ago:

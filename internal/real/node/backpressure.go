@@ -67,24 +67,24 @@ func (d *driver) congested(isUrgent bool) map[*link]int64 {
 	return full
 }
 
-// doIfRoom calls f under the lock, like do, but only if a client may publish a message of the given class now. It
+// doIfAdmitted calls f under the lock, like do, but only if a client may publish a message of the given class now. It
 // reports whether it called f. A stopping node always calls f, so that the client gets its refusal at once.
-func (n *Node) doIfRoom(isUrgent bool, f func(*driver)) (hasRoom bool) {
+func (n *Node) doIfAdmitted(isUrgent bool, f func(*driver)) (isAdmitted bool) {
 	n.do(func(d *driver) {
-		hasRoom = d.draining || (d.keepsUp(isUrgent) && len(d.congested(isUrgent)) == 0)
-		if hasRoom {
+		isAdmitted = d.draining || (d.keepsUp(isUrgent) && len(d.congested(isUrgent)) == 0)
+		if isAdmitted {
 			f(d)
 		}
 	})
-	return hasRoom
+	return isAdmitted
 }
 
-// doWhenRoom calls f under the lock, like do, as soon as a client may publish. If there is still no room after
+// doWhenAdmitted calls f under the lock, like do, as soon as a client may publish. If that takes longer than
 // maxWaitStalls times StallTime, it calls f anyway.
 //
-// That time limit has one exception. If packets are queued behind a limited upload rate, doWhenRoom goes on waiting for
-// the outboxes, however long it takes: such an upload is slow on purpose, and must lose nothing.
-func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
+// That time limit has one exception. If packets are queued behind a limited upload rate, doWhenAdmitted goes on
+// waiting for the outboxes, however long it takes: such an upload is slow on purpose, and must lose nothing.
+func (n *Node) doWhenAdmitted(isUrgent bool, f func(*driver)) {
 	ctx, cancel := context.WithTimeout(n.ctx, maxWaitStalls*n.cfg.StallTime)
 	defer cancel()
 	for ctx.Err() == nil {
@@ -94,7 +94,10 @@ func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 		if keepsUp {
 			n.waitForOutboxes(ctx, isUrgent)
 		}
-		if hadRoom := n.doIfRoom(isUrgent, f); hadRoom { // checks again, because other clients may have taken the room
+
+		// Check again under the lock, because other clients may have filled the outboxes meanwhile.
+		isAdmitted := n.doIfAdmitted(isUrgent, f)
+		if isAdmitted {
 			return
 		}
 	}

@@ -86,7 +86,7 @@ func (b busyNode) relaysSent() (relays int) {
 	return relays
 }
 
-func (b busyNode) hasRoom(isUrgent bool) bool { return b.doIfRoom(isUrgent, func(*driver) {}) }
+func (b busyNode) hasRoom(isUrgent bool) bool { return b.doIfAdmitted(isUrgent, func(*driver) {}) }
 
 func TestACycleWaitsUntilThePeerHasHandledTheLastOne(t *testing.T) {
 	for _, protocol := range []string{"rumor", "hybrid"} {

@@ -33,10 +33,11 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufi
 	var m *gossip.Message
 	var refusal error
 	accept := func(d *driver) { m, refusal = d.publish(post) }
-	if hasRoom := n.doIfRoom(post.IsUrgent, accept); !hasRoom {
+	isAdmitted := n.doIfAdmitted(post.IsUrgent, accept)
+	if !isAdmitted {
 		n.acknowledge(c, out) // send the replies to earlier requests first, so that they do not wait too
 		_ = out.Flush()
-		n.doWhenRoom(post.IsUrgent, accept)
+		n.doWhenAdmitted(post.IsUrgent, accept)
 	}
 	if refusal != nil {
 		return refusal

@@ -34,7 +34,9 @@ func (s Series) withoutCutShort() Series {
 		return values
 	}
 
-	s.Y, s.Low, s.High = withGaps(s.Y), withGaps(s.Low), withGaps(s.High)
+	s.Y = withGaps(s.Y)
+	s.Low = withGaps(s.Low)
+	s.High = withGaps(s.High)
 	return s
 }
 

@@ -19,5 +19,5 @@ func (s *sampling) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	if p != nil && !p.Kind.OfMembership() {
 		return 0
 	}
-	return s.view.Prefetch() + s.asked[:cap(s.asked)].Prefetch() // includes the room for the next requests
+	return s.view.Prefetch() + s.asked[:cap(s.asked)].Prefetch() // includes the capacity for the next requests
 }

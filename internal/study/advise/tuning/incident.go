@@ -45,7 +45,7 @@ type replayer struct {
 	options Options
 	length  time.Duration // the length of the incident
 	runs    int
-	notes   []string // about the faults that touch nothing in the first run
+	notes   []string // the notes on the faults that touch nothing in the first run
 }
 
 // newReplayer checks the incident, and makes one run to see how many runs the budget allows.
