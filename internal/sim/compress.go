@@ -169,6 +169,9 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	t := &b.sim.tally
 	t.control.bytes -= int64(savedOfControl)
 	t.payload.bytes -= int64(savedOfPayload)
+	if t.details != nil {
+		t.details.sentBytes[first.from] -= int64(savedOfControl + savedOfPayload)
+	}
 	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {
 		t.between.bytes -= int64(savedOfControl + savedOfPayload)
 	}

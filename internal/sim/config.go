@@ -87,8 +87,7 @@ type Config struct {
 	Newcomers int
 	Evictions []Eviction // in any order
 
-	Curve       bool           // fill in Result.Curve
-	Timeline    bool           // fill in Result.Timeline
+	Request     Request        // what the run measures on request
 	ThroughWire bool           // pass packets through the line protocol, for tests
 	Observer    trace.Observer // may be nil
 }

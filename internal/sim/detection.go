@@ -16,7 +16,7 @@ import (
 type Detection struct {
 	skipsAlarms     bool      // alarms are not tracked, because SetAlarms will not be called
 	among, affected []int     // see Config.Among and Config.Affected
-	listings        *listings // nil without Config.Timeline
+	listings        *listings // nil without Request.Listings
 
 	crashedAt  map[int]time.Duration   // when each node that is down crashed, by ID
 	latest     map[int]*detectionTimes // the times of each node's latest crash, by ID; nil for an unnoticed crash
@@ -32,7 +32,7 @@ type Detection struct {
 // NewDetection returns the detection for a run with a membership.
 func NewDetection(cfg Config) Detection {
 	d := Detection{skipsAlarms: !cfg.Protocol.Membership().FullView, among: cfg.Among, affected: cfg.Affected}
-	if cfg.Timeline {
+	if cfg.Request.Listings {
 		d.listings = newListings(cfg.Affected)
 	}
 	return d

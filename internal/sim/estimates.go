@@ -197,11 +197,17 @@ func (e *estimates) variance(s *simulation) float64 {
 	return max(0, squares/count-float64(mean*mean)) // rounding could make it negative
 }
 
-func (e *estimates) setMetrics(s *simulation, r *Result) {
-	if !e.aggregates {
+// setEstimateMetrics sets the metrics of an aggregation.
+func (s *simulation) setEstimateMetrics(r *Result) {
+	if !s.estimates.aggregates {
 		return
 	}
 
+	r.Set("true_value", s.estimates.truth)
+	r.Set("estimate", s.meanEstimate())
+	r.SetNodeValue(s.cfg.Request, "estimate", s.valuesOf(func(i int) (float64, bool) { return s.nodes[i].Estimate() }))
+
+	e := new(s.estimates) // a copy, because a sample must not change what noteVariance records
 	e.noteVariance(s)
 	if e.lastVarianceRound > 0 && e.firstVariance > 0 {
 		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(e.lastVarianceRound)))
@@ -217,6 +223,18 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	if e.isMedian() {
 		e.setRankError(s, r)
 	}
+}
+
+// meanEstimate returns the mean estimate of the live honest nodes, or NaN if none of them has one.
+func (s *simulation) meanEstimate() float64 {
+	var sum, count float64
+	for i := range s.nodes {
+		if estimate, ok := s.nodes[i].Estimate(); ok && s.isLiveHonest(i) {
+			sum += estimate
+			count++
+		}
+	}
+	return sum / count
 }
 
 // maxRelativeError returns the largest relative error of a live honest node. A node without an estimate has

@@ -87,13 +87,13 @@ func TestWarmup(t *testing.T) {
 	for _, protocol := range []string{"flood", "plumtree"} {
 		cfg := Config{Graph: graph(t, topology.Random, 50, 3), Protocol: newProtocol(t, protocol),
 			Network:  link.Settings{Latency: link.Constant(10 * ms)},
-			Messages: []Message{{Origin: 7}}, Curve: true,
+			Messages: []Message{{Origin: 7}}, Request: Request{Delays: true},
 			Faults: fault.Timeline{{Kind: fault.Down, Nodes: []int{3}}},
 		}
 		alone := run(t, cfg)
 		cfg.Messages, cfg.Warmup = []Message{{Origin: 7}, {At: time.Minute, Origin: 7}}, 1
 		warm := run(t, cfg)
-		assert.Equal(t, alone.Curve, warm.Curve)
+		assert.Equal(t, alone.Series, warm.Series)
 		if protocol == "plumtree" {
 			requireFigures(t, figures{"payload_messages": 48, "rmr": 0, "duplicates": 0, "accepted": 1}, warm)
 			continue
@@ -311,26 +311,26 @@ func pause(from, to time.Duration, nodes ...int) fault.Timeline {
 
 func TestCurveOfALine(t *testing.T) {
 	cfg := Config{
-		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Curve: true,
+		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Request: Request{Delays: true},
 		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
 	}
-	assert.Equal(t, []Point{{0, .25}, {.01, .75}, {.02, 1}}, run(t, cfg).Curve)
+	assert.Equal(t, Curve{{0, .25}, {.01, .75}, {.02, 1}}, run(t, cfg).Series[DelayCurve])
 	cfg.Network, cfg.Rounds.Synchronous = link.Settings{}, true
-	assert.Equal(t, []Point{{0, .25}, {1, .75}, {2, 1}}, run(t, cfg).Curve)
+	assert.Equal(t, Curve{{0, .25}, {1, .75}, {2, 1}}, run(t, cfg).Series[DelayCurve])
 }
 
 // TestCurveOfNothing: a message that is lost with its origin covers no node. A message that no node
 // accepted has no curve.
 func TestCurveOfNothing(t *testing.T) {
 	cfg := Config{
-		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Curve: true,
+		Graph: graph(t, topology.Line, 4, 1), Protocol: newProtocol(t, "dedup"), Request: Request{Delays: true},
 		Network:  link.Settings{Latency: link.Constant(10 * ms)},
 		Messages: []Message{{Origin: 1}},
 		Faults:   fault.Timeline{{At: 5 * ms, Kind: fault.Down, Nodes: []int{1}}},
 	}
-	assert.Equal(t, []Point{{0, 0}}, run(t, cfg).Curve)
+	assert.Equal(t, Curve{{0, 0}}, run(t, cfg).Series[DelayCurve])
 	cfg.Faults[0].At = 0
-	assert.Empty(t, run(t, cfg).Curve)
+	assert.Empty(t, run(t, cfg).Series[DelayCurve])
 }
 
 func TestEveryMetricIsDescribed(t *testing.T) {
@@ -345,14 +345,14 @@ func TestEveryMetricIsDescribed(t *testing.T) {
 	}
 }
 
-// TestEveryMetricIsPossibleWhereItIs: a run without faults has exactly the metrics that are possible for
-// its protocol.
+// TestEveryMetricIsPossibleWhereItIs: a run without faults that is asked for all metrics has exactly those that
+// are possible for its protocol.
 func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 	const n = 20
 	for _, info := range catalog.Protocols() {
 		cfg := Config{
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, info.Name),
-			Until: 10 * time.Second,
+			Until: 10 * time.Second, Request: Request{Metrics: Metrics()},
 		}
 		if info.SpreadsMessages() {
 			cfg.Messages = []Message{{Origin: 1}}

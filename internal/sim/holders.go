@@ -120,6 +120,9 @@ func (t *tally) nodeEnded(i uint32) {
 	t.deliveriesAtCrash[i] = int32(len(t.deliveries))
 	t.arrivedAtDead += int64(t.copiesByNode[i])
 	t.copiesByNode[i] = 0
+	if t.details != nil {
+		t.details.nodeEnded(i)
+	}
 }
 
 // recount recomputes t.unfinished, which depends on the number of live nodes.

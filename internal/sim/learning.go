@@ -1,6 +1,9 @@
 package sim
 
 import (
+	"iter"
+	"time"
+
 	"gossip/internal/core/dataset"
 	"gossip/internal/model/trace"
 )
@@ -8,19 +11,17 @@ import (
 // DefaultLearningCycles is the length of a run of a protocol that learns, if Config.Until is 0.
 const DefaultLearningCycles = 100
 
-// learning distributes the data among the nodes of a protocol that learns, and measures their test errors.
+// learning distributes the data among the nodes of a protocol that learns.
 type learning struct {
 	on     bool
 	deal   dataset.Deal // the distribution of the examples among the nodes
 	cycles int          // the number of cycles that are over
-	curve  LearningCurve
 }
 
 func (l *learning) prepare(cfg Config) {
 	*l = learning{on: cfg.Protocol.Info().Learns()}
 	if l.on {
 		l.deal = cfg.Dataset().Deal(cfg.Graph.Len(), cfg.Protocol.ClassSkew(), cfg.Seed)
-		l.curve = NewLearningCurve(cfg.Dataset())
 	}
 }
 
@@ -43,34 +44,39 @@ func (l *learning) shareOf(i int) *dataset.Share {
 	return l.deal.Share(i + 1)
 }
 
-// endCycle counts a cycle as over, and measures the test errors if IsMeasuredCycle says so. Unless the run has
-// synchronous rounds, it also schedules the end of the next cycle.
+// endCycle counts a cycle as over. Unless the run has synchronous rounds, it also schedules the end of the next cycle.
 func (l *learning) endCycle(s *simulation) {
 	l.cycles++
 	if !s.cfg.Rounds.Synchronous {
 		nextEnd := int64(l.cycles+1) * int64(RoundLength(s.cfg.Protocol))
 		s.queue.push(event{at: nextEnd, from: fromClock})
 	}
-	if IsMeasuredCycle(l.cycles) {
-		l.curve.Add(l.cycles, s.testErrors())
+}
+
+// setLearningMetrics sets the metrics of the current test errors.
+func (s *simulation) setLearningMetrics(r *Result) {
+	if s.learning.on {
+		r.SetTestErrors(s.cfg.Request, s.valuesOf(func(i int) (float64, bool) { return s.nodes[i].TestError() }))
 	}
 }
 
-func (s *simulation) testErrors() (errs TestErrors) {
-	for i := range s.nodes {
-		if !s.isLiveHonest(i) {
-			continue
-		}
-		if testError, ok := s.nodes[i].TestError(); ok {
-			errs.Add(testError)
-		}
+// SetTestErrors sets the metrics of the current test errors. nodes is as for SetNodeValue.
+func (r *Result) SetTestErrors(q Request, nodes iter.Seq2[int, float64]) {
+	var testErrors []float64
+	for _, value := range nodes {
+		testErrors = append(testErrors, value)
 	}
-	return errs
+	r.Set("test_error", meanOf(testErrors))
+	r.Set("test_error_max", statistic("max").of(testErrors, len(testErrors)))
+	r.SetNodeValue(q, "test_error", nodes)
 }
 
-func (l *learning) setMetrics(s *simulation, r *Result) {
-	if l.on {
-		l.curve.Finish(r, l.cycles, s.testErrors())
+// SetEarlyTestError sets test_error_10 from the curve of test_error. unit is the unit of the curve's times.
+func (r *Result) SetEarlyTestError(cycle, unit time.Duration) {
+	const earlyCycles = 10
+	curve := r.Series["test_error"]
+	if early := float64(earlyCycles*cycle) / float64(unit); early <= curve.End() {
+		r.Set("test_error_10", curve.At(early))
 	}
 }
 

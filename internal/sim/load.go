@@ -19,13 +19,14 @@ func (t *tally) resetLoads() {
 	}
 }
 
+func (t *tally) load(i int) int64 { return int64(t.highLoad[i])<<8 | int64(t.sim.nodes[i].DriverCount) }
+
 // maxLoad returns the highest load of an honest node.
-func (t *tally) maxLoad() (load int64) {
-	for i, high := range t.highLoad {
+func (t *tally) maxLoad() (highest int64) {
+	for i := range t.highLoad {
 		if t.sim.audience.isHonest(uint32(i)) {
-			low := t.sim.nodes[i].DriverCount
-			load = max(load, int64(high)<<8|int64(low))
+			highest = max(highest, t.load(i))
 		}
 	}
-	return load
+	return highest
 }

@@ -228,7 +228,6 @@ func (s *simulation) setMemberRates(r *Result) {
 	s.members.detection.SetRate(r, lived)
 	if s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetAlarms(r, lived)
-		s.members.detection.SetTimeline(r, time.Duration(s.now), s.timeUnit())
 	}
 
 	period := float64(s.cfg.Protocol.Period())
@@ -245,30 +244,29 @@ func (s *simulation) setMemberRates(r *Result) {
 	r.Set("member_idle_bandwidth", float64(s.members.idle.systemBytes)/idleSeconds)
 }
 
+// setMemberMetrics sets the metrics of the membership, except those of its overlay.
 func (s *simulation) setMemberMetrics(r *Result) {
-	s.members.detection.SetMetrics(r, s.inUnits)
-	s.setMemberRates(r)
-	r.Set("member_messages", float64(s.tally.membership.packets-s.tally.warmupMembers))
-	if s.cfg.Zones != nil {
-		r.Set("between_membership", float64(s.tally.betweenMembers))
-	}
-
-	if !s.cfg.Protocol.HasOverlay() || r.Live == 0 {
+	if !s.members.on {
 		return
 	}
-	overlay := s.overlay()
-	overlay.SetMetrics(r, s.cfg.Faults[:s.faults.applied])
+
+	s.members.detection.SetMetrics(r, s.inUnits)
+	s.setMemberRates(r)
+	r.SetNodeValue(s.cfg.Request, "view_accuracy", s.valuesOf(s.viewAccuracy))
 	if s.cfg.Protocol.Membership().FullView {
 		return
 	}
 
 	passive := 0 // the members that nodes know without having them as peers
-	for id := range overlay {
-		for m := range s.nodes[id-1].Members() {
-			if !m.State.Gone() && !s.nodes[id-1].IsPeer(m.ID) {
+	for i := range s.nodes {
+		if s.faults.down(uint32(i)) {
+			continue
+		}
+		for m := range s.nodes[i].Members() {
+			if !m.State.Gone() && !s.nodes[i].IsPeer(m.ID) {
 				passive++
 			}
 		}
 	}
-	r.Set("passive_view", float64(passive)/float64(r.Live))
+	r.Set("passive_view", float64(passive)/float64(s.faults.live))
 }

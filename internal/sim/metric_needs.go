@@ -27,6 +27,8 @@ var (
 	training     = always.with(settings.Learning)
 	membership   = always.with(settings.Membership)
 	crashes      = &scope{needs: membership.needs, wants: []*settings.Need{settings.Crash}}
+	ofGraph      = &scope{}
+	ofOverlay    = always.with(settings.Membership)
 	sharedState  = always.with(settings.Writes)
 	bytesCounted = always.with(&settings.Need{
 		Holds: func(n *settings.Network) bool { return !n.Protocol.Info().Aggregates() || n.Nodes < skipBytesFrom },

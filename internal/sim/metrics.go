@@ -1,12 +1,9 @@
 package sim
 
 import (
-	"math"
 	"slices"
 
-	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
-	"gossip/internal/model/trace"
 )
 
 // Metric is a number that describes a run.
@@ -19,20 +16,33 @@ type Metric struct {
 	Doc    string `json:"doc"`
 }
 
-// Metrics returns all metrics. The metrics of how messages spread are computed by package spread.
+// Metrics returns all metrics, except the statistics that follow from the values of nodes. The metrics of how messages
+// spread are computed by package spread.
 func Metrics() []Metric { return append(slices.Clip(metrics[:]), pluginMetrics()...) }
 
-// LookupMetric returns the metric with exactly this name.
+// LookupMetric returns the metric with exactly this name, which may be a statistic such as estimate_min.
 func LookupMetric(name string) (Metric, bool) {
-	for _, list := range [][]Metric{metrics[:], pluginMetrics()} {
-		for i := range list {
-			if list[i].Name == name {
-				return list[i], true
-			}
-		}
+	if m, found := listedMetric(name); found {
+		return m, true
+	}
+	return statisticMetric(name)
+}
+
+// listedMetric returns the element of Metrics with this name.
+func listedMetric(name string) (Metric, bool) {
+	hasName := func(m Metric) bool { return m.Name == name }
+	if i := slices.IndexFunc(metrics[:], hasName); i >= 0 {
+		return metrics[i], true
+	}
+
+	ofPlugins := pluginMetrics()
+	if i := slices.IndexFunc(ofPlugins, hasName); i >= 0 {
+		return ofPlugins[i], true
 	}
 	return Metric{}, false
 }
+
+var testError, _ = listedMetric("test_error")
 
 // The values of Metric.Source.
 const (
@@ -74,6 +84,10 @@ var metrics = [...]Metric{
 		"time from publishing a message until 99% of the live nodes have it"},
 	{"t_100", "time", "to full coverage", common, spreading,
 		"time from publishing a message until every live node has it"},
+	{"t", "time", "delivery time", common, spreading,
+		"time from publishing a message to its delivery at a node; 0 at the origin"},
+	{"hop", "hops", "hop count", common, spreading,
+		"number of links over which a message came to a node at its delivery; 0 at the origin"},
 	{"end_time", "time", "until the run ends", common, always,
 		"time from the start of the run to its end"},
 	{"messages", "packets", "packets sent", common, always,
@@ -116,6 +130,10 @@ var metrics = [...]Metric{
 			"end of the run; with most protocols, a shorter text replaces the original after its delivery"},
 	{"max_load", "packets", "packets at the busiest node", common, always.simulated(),
 		"maximum number of packets that one node sent and received, including membership packets"},
+	{"load", "packets", "packets per node", common, always.simulated(),
+		"packets that a node sent and received, including membership packets"},
+	{"sent_bytes", "bytes", "bytes sent per node", common, bytesCounted,
+		"size of all packets that a node sent, including membership packets"},
 	{"lost", "packets", "packets lost", common, always.simulated(),
 		"total packets dropped by packet loss or by a fault"},
 	{"accepted", "texts", "messages accepted", common, spreading,
@@ -123,6 +141,11 @@ var metrics = [...]Metric{
 	{"rejected", "copies", "copies rejected", common, spreading.with(settings.Signatures),
 		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
 			"count as neither deliveries nor duplicates"},
+	{"estimate", "value", "estimate", jelasity, aggregation,
+		"aggregation: a node's estimate of true_value"},
+	{"true_value", "value", "true value", jelasity, aggregation,
+		"aggregation: the true mean, sum or median of the values that the nodes have at the start; a median, and " +
+			"a mean with liars, is that of the honest nodes' values"},
 	{"variance_factor", "ratio", "variance factor per round", jelasity, aggregation.simulated(),
 		"aggregation: factor by which the variance of the estimates is multiplied in each round, as a " +
 			"geometric mean over the rounds; lower is faster"},
@@ -203,20 +226,27 @@ var metrics = [...]Metric{
 	{"between_membership", "packets", "membership packets sent between zones", common,
 		membership.with(settings.Zones).simulated(),
 		"membership: with zones, the membership packets among between_messages"},
-	{"in_degree", "nodes", "mean in-degree", views, membership,
-		"membership: mean in-degree at the end of the run: the number of live nodes that have a given " +
-			"live node as a peer"},
-	{"in_degree_sd", "nodes", "standard deviation of the in-degree", views, membership,
-		"membership: standard deviation of the in-degree of the live nodes at the end of the run"},
-	{"clustering", "ratio", "clustering coefficient", views, membership,
-		"membership: mean local clustering coefficient of the undirected overlay of live nodes at the " +
-			"end of the run"},
-	{"components", "parts", "connected components", views, membership,
-		"membership: number of connected components of the undirected overlay of live nodes at the end " +
-			"of the run, without links that a cut or a partition blocks; 1 means that the overlay is connected"},
-	{"dead_links", "links", "links to crashed nodes", views, membership,
+	{"view_accuracy", "fraction", "accuracy of the view", common, membership,
+		"membership: where nodes know all members, the nodes that a node rightly lists as live, as a fraction of " +
+			"those that it lists as live or that are live; otherwise the fraction of its peers that are live"},
+	{"degree", "nodes", "degree", common, ofGraph,
+		"graph: number of live nodes that a node has as peers"},
+	{"in_degree", "nodes", "in-degree", views, ofGraph,
+		"graph: number of live nodes that have a node as a peer"},
+	{"in_degree_sd", "nodes", "standard deviation of the in-degree", views, ofGraph,
+		"graph: standard deviation of the in-degree of the live nodes"},
+	{"clustering", "ratio", "clustering coefficient", views, ofGraph,
+		"graph: mean local clustering coefficient of the undirected graph"},
+	{"components", "parts", "connected components", views, ofGraph,
+		"graph: number of connected components of the undirected graph, without links that a cut or a partition " +
+			"blocks; 1 means that the graph is connected"},
+	{"largest_component", "fraction", "largest component", common, ofGraph,
+		"graph: fraction of the live nodes that are in the largest of the components"},
+	{"path_length", "hops", "mean path length", views, ofGraph,
+		"graph: mean number of links on a shortest path between two nodes of the largest component"},
+	{"dead_links", "links", "links to crashed nodes", views, ofOverlay,
 		"membership: total links from live nodes to crashed peers at the end of the run"},
-	{"one_sided", "links", "asymmetric links", common, membership,
+	{"one_sided", "links", "asymmetric links", common, ofOverlay,
 		"membership: total asymmetric links at the end of the run: a live node has a live peer that " +
 			"does not have it as a peer"},
 	{"passive_view", "nodes", "size of the passive view", common, membership.simulated(),
@@ -230,94 +260,4 @@ var metrics = [...]Metric{
 			"--write"},
 	{"events", "steps", "events processed", common, always.simulated(),
 		"total events that the nodes processed, such as received packets and expired timers"},
-}
-
-// Result is the result of one run. Times are in rounds in the synchronous model, otherwise in seconds.
-type Result struct {
-	Seed uint64
-	End  trace.End
-	Time float64 // when the run ended
-	Live int     // live nodes at the end
-	Hops []int   // Hops[h] is the number of deliveries at hop h, over all messages
-
-	Repairs int // the number of deliveries that a reconciliation has made, over all messages
-
-	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
-	// a protocol that learns, it is the mean test error by cycle.
-	Curve []Point
-
-	Flaps    []Flap    // ascending by node; only for a membership with a full view
-	Timeline *Timeline // see Config.Timeline
-
-	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
-	IdleFaults map[int]fault.Idleness
-
-	// The metrics that the simulator defines are stored at their positions in the variable metrics.
-	values   [len(metrics)]float64
-	measured [len(metrics)]bool // whether the run has the metric
-
-	ofPlugins map[string]float64 // the metrics that the protocol and the membership define; see SetMeasurements
-}
-
-// Point is a point of a curve.
-type Point struct {
-	Time  float64
-	Value float64
-}
-
-// Value returns the value of a metric, and whether the run has it. For example, a run without full coverage has no
-// t_100.
-func (r *Result) Value(name string) (float64, bool) {
-	for i := range metrics {
-		if metrics[i].Name == name {
-			return r.values[i], r.measured[i]
-		}
-	}
-	value, measured := r.ofPlugins[name]
-	return value, measured
-}
-
-// Values iterates over the metrics that the run has.
-func (r *Result) Values(yield func(Metric, float64) bool) {
-	for i, m := range metrics {
-		if r.measured[i] && !yield(m, r.values[i]) {
-			return
-		}
-	}
-
-	if r.ofPlugins == nil {
-		return
-	}
-	for _, m := range pluginMetrics() {
-		if value, measured := r.ofPlugins[m.Name]; measured && !yield(m, value) {
-			return
-		}
-	}
-}
-
-// Set sets a metric. It ignores infinite values and NaN, which JSON cannot express.
-func (r *Result) Set(name string, value float64) {
-	if math.IsNaN(value) || math.IsInf(value, 0) {
-		return
-	}
-
-	if i := slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name }); i >= 0 {
-		r.values[i] = value
-		r.measured[i] = true
-		return
-	}
-
-	if !slices.ContainsFunc(pluginMetrics(), func(m Metric) bool { return m.Name == name }) {
-		panic("sim: there is no metric " + name)
-	}
-	r.setOfPlugin(name, value)
-}
-
-// setOfPlugin sets a metric that a protocol or a membership defines. Unlike Set, it accepts any name, because the
-// metrics of a user's protocol may be missing from pluginMetrics.
-func (r *Result) setOfPlugin(name string, value float64) {
-	if r.ofPlugins == nil {
-		r.ofPlugins = make(map[string]float64)
-	}
-	r.ofPlugins[name] = value
 }

@@ -53,25 +53,35 @@ func (m Metric) Owner() string {
 	return ""
 }
 
-// IsAmong reports whether declared has a metric with the name of m.
+// IsAmong reports whether declared has the metric, or the value of which it is a statistic.
 func (m Metric) IsAmong(declared []gossip.Metric) bool {
-	return slices.ContainsFunc(declared, func(d gossip.Metric) bool { return d.Name == m.Name })
+	name := m.Base()
+	return slices.ContainsFunc(declared, func(d gossip.Metric) bool { return d.Name == name })
 }
 
-// SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value,
-// or to its Ratio. nodes yields the result of gossip.Node.Measurements for each live node.
-func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
+// SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value, or to
+// its Ratio. It also sets what the request needs of these values. nodes yields the ID of each live node, ascending, and
+// the result of its gossip.Node.Measurements.
+func (r *Result) SetMeasurements(q Request, nodes iter.Seq2[int, map[string]float64]) {
 	sums, counts := make(map[string]float64), make(map[string]int)
-	for values := range nodes {
+	requested := make(Rows) // the values that the request needs
+	for _, m := range q.Metrics {
+		requested[m.Base()] = nil
+	}
+
+	for id, values := range nodes {
 		for name, value := range values {
 			sums[name] += value
 			counts[name]++
+			if column, isRequested := requested[name]; isRequested {
+				requested[name] = append(column, Cell{id, value})
+			}
 		}
 	}
 
 	for name, sum := range sums {
 		if !math.IsInf(sum, 0) {
-			r.setOfPlugin(name, sum/float64(counts[name]))
+			r.setOther(name, sum/float64(counts[name]))
 		}
 	}
 
@@ -79,6 +89,12 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 		dividend, divisor := m.Ratio[0], m.Ratio[1]
 		if counts[dividend] > 0 && sums[divisor] != 0 {
 			r.Set(m.Name, sums[dividend]/sums[divisor])
+		}
+	}
+
+	for name, column := range requested {
+		if column != nil {
+			r.SetNodeValue(q, name, column.All)
 		}
 	}
 }
@@ -118,17 +134,17 @@ func (c Config) DropUnmeasured(r *Result) {
 		return
 	}
 	for _, m := range liarMetrics() {
-		delete(r.ofPlugins, m.Name)
+		delete(r.others, m.Name)
 	}
 }
 
-// measurements yields the measurements of each live node that the metrics count.
-func (s *simulation) measurements(yield func(map[string]float64) bool) {
+// measurements yields the ID and the measurements of each live node that the metrics count.
+func (s *simulation) measurements(yield func(int, map[string]float64) bool) {
 	for i := range s.nodes {
 		if !s.isLiveHonest(i) || !s.audience.measures(uint32(i)) {
 			continue
 		}
-		if !yield(s.nodes[i].Measurements()) {
+		if !yield(i+1, s.nodes[i].Measurements()) {
 			return
 		}
 	}

@@ -174,6 +174,7 @@ func (r *rounds) run(ctx context.Context) (trace.End, error) {
 			return trace.Expired, nil
 		}
 
+		s.sampler.sampleIfDue()
 		s.noteProgress()
 		r.round++
 		s.now = r.round * r.length

@@ -113,9 +113,12 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 		if s.isOver() {
 			return s.endReason(), nil
 		}
-		if !s.queue.due(until) {
-			s.now = until
-			return trace.Expired, nil
+		for !s.queue.due(min(until, s.sampler.next)) {
+			if s.sampler.next >= until {
+				s.now = until
+				return trace.Expired, nil
+			}
+			s.sampler.sample()
 		}
 
 		e := s.queue.pop()

@@ -24,4 +24,7 @@ func (t *tally) countRejected(node uint32, p *gossip.Packet) {
 	if t.copiesByNode != nil {
 		t.copiesByNode[node]--
 	}
+	if t.details != nil {
+		t.countArrivedInDetail(node, p, -1)
+	}
 }

@@ -47,6 +47,7 @@ type simulation struct {
 	rounds    rounds
 	members   members
 	sharing   sharing
+	sampler   sampler
 
 	prefetcher prefetcher
 	progress   *runProgress // may be nil
@@ -111,6 +112,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.prefetcher.state = newStateReader(s.nodes[0].Behavior())
 	s.active.prepare(s)
 	s.estimates.prepare(s)
+	s.sampler.prepare(s)
 	return nil
 }
 

@@ -160,6 +160,10 @@ func (s *simulation) commonState() (common crdt.Hash, most int) {
 
 // setStateMetrics sets the metrics of the shared state, and corrects r.End, which considers only the messages.
 func (s *simulation) setStateMetrics(r *Result) {
+	if len(s.cfg.Writes) == 0 {
+		return
+	}
+
 	_, agreeing := s.commonState()
 	live := s.audience.liveHonest
 	r.Set("agreement", float64(agreeing)/float64(live))

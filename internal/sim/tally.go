@@ -20,7 +20,7 @@ type tally struct {
 	membership      packetCount // the packets sent by the membership; part of neither payload nor control
 	between         packetCount // the packets of any kind that were sent to another zone
 	betweenMembers  int64       // the number of membership packets that were sent to another zone
-	warmupMembers   int64       // the number of membership packets that were sent during the warm-up messages
+	warmupMembers   packetCount // the membership packets that were sent during the warm-up messages
 	joinedBatch     int64       // the number of payload and control packets that left together with an earlier packet
 	sentByOutsiders int64       // the number of payload packets that were sent by nodes outside the audience
 
@@ -28,6 +28,8 @@ type tally struct {
 	arrivedAtDead int64    // the number of arrived copies whose receivers have crashed since
 	copiesByNode  []uint32 // the copies that arrived at each node since it started; nil if no node ever crashes
 	rejected      int64    // the number of copies that were not authentic; they do not count as arrived
+
+	details *details // nil unless the request needs them
 
 	copiesInFlight int      // the number of packets in flight that carry a message
 	offersInFlight int      // the number of packets in flight that announce messages; see also awaitsRequests
@@ -95,6 +97,7 @@ func (t *tally) prepare(s *simulation) {
 		warmingUp:         s.cfg.Warmup > 0,
 		countsChanged:     s.cfg.MeasuresChangedTexts(),
 		longSizes:         map[longText]int{},
+		details:           newDetails(s.cfg.Request, s.n, len(s.cfg.Messages)),
 	}
 
 	t.resetLoads()
@@ -145,6 +148,9 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	t.addInFlight(p, 1)
 	count.packets++
 	count.bytes += int64(size)
+	if t.details != nil {
+		t.countSentInDetail(from, p, size)
+	}
 
 	if t.sim.links.CrossesZones(int(from), int(to)) {
 		t.between.packets++
@@ -256,6 +262,9 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 		if t.copiesByNode != nil {
 			t.copiesByNode[to]++
 		}
+		if t.details != nil {
+			t.countArrivedInDetail(to, p, 1)
+		}
 	}
 }
 
@@ -278,7 +287,7 @@ func (t *tally) isOfWarmup(p *gossip.Packet) bool {
 func (t *tally) resetCounts() {
 	t.payload, t.control, t.between = packetCount{}, packetCount{}, packetCount{}
 	t.betweenMembers = 0
-	t.warmupMembers = t.membership.packets
+	t.warmupMembers = t.membership
 	t.joinedBatch = 0
 	t.sentByOutsiders = 0
 	t.lost = 0
@@ -288,6 +297,7 @@ func (t *tally) resetCounts() {
 	t.repairs = 0
 	t.resetLoads()
 	clear(t.copiesByNode)
+	t.details = newDetails(t.sim.cfg.Request, t.sim.n, len(t.messages))
 	t.warmingUp = false
 }
 

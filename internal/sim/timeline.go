@@ -6,28 +6,23 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Timeline shows, over time, how many members are listed as suspect and as dead by at least one live node.
-type Timeline struct {
-	Suspected MemberCounts `json:"suspected"`
-	Dead      MemberCounts `json:"dead"`
-	End       float64      `json:"end"` // the time at which the run ended
-}
+// The keys of four curves in Result.Series. Each counts the members that at least one live node lists as suspect or as
+// dead, among the affected or among the healthy members; see Config.Affected. The curves have every change, because
+// samples would miss a member that is dead for only a moment.
+const (
+	SuspectedAffected = "suspected affected members"
+	SuspectedHealthy  = "suspected healthy members"
+	DeadAffected      = "dead affected members"
+	DeadHealthy       = "dead healthy members"
+)
 
-// MemberCounts has one curve for the affected members and one for the healthy members; see Config.Affected. Both are
-// step curves that begin at time 0: each value holds until the next point.
-type MemberCounts struct {
-	Affected []Point `json:"affected"`
-	Healthy  []Point `json:"healthy"`
-}
+// ListingCurves has the keys of the curves that Request.Listings asks for.
+var ListingCurves = []string{SuspectedAffected, SuspectedHealthy, DeadAffected, DeadHealthy}
 
-func (t *Timeline) curves() []*[]Point {
-	return []*[]Point{&t.Suspected.Affected, &t.Suspected.Healthy, &t.Dead.Affected, &t.Dead.Healthy}
-}
-
-// listings builds a Timeline from the opinions of the nodes. The times are in ns until SetTimeline converts them. The
-// methods that record something do nothing if the receiver is nil.
+// listings records the ListingCurves from the opinions of the nodes. The methods that record something do nothing if
+// the receiver is nil.
 type listings struct {
-	Timeline
+	curves   Series           // the times are in ns
 	affected []int            // see Config.Affected
 	byMember map[int]*listing // the listing of each member, by ID
 }
@@ -36,9 +31,9 @@ type listings struct {
 type listing struct{ asSuspect, asDead idSet }
 
 func newListings(affected []int) *listings {
-	l := &listings{affected: affected, byMember: make(map[int]*listing)}
-	for _, curve := range l.curves() {
-		*curve = []Point{{}}
+	l := &listings{curves: make(Series), affected: affected, byMember: make(map[int]*listing)}
+	for _, key := range ListingCurves {
+		l.curves[key] = Curve{{}}
 	}
 	return l
 }
@@ -53,13 +48,18 @@ func (l *listings) note(o Opinion) {
 		listed = new(listing)
 		l.byMember[o.Member] = listed
 	}
-	l.update(o, gossip.Suspect, &listed.asSuspect, &l.Suspected)
-	l.update(o, gossip.Dead, &listed.asDead, &l.Dead)
+
+	suspected, dead := SuspectedHealthy, DeadHealthy
+	if isListed(l.affected, o.Member) {
+		suspected, dead = SuspectedAffected, DeadAffected
+	}
+	l.update(o, gossip.Suspect, &listed.asSuspect, suspected)
+	l.update(o, gossip.Dead, &listed.asDead, dead)
 }
 
 // update applies an opinion to nodes, the set of the nodes that list o.Member in the given state. It adds a point to
-// counts if the set gains its first node or loses its last one.
-func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, counts *MemberCounts) {
+// the curve with this key if the set gains its first node or loses its last one.
+func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, key string) {
 	wasEmpty := nodes.len == 0
 	if o.State == state {
 		nodes.add(o.Node)
@@ -69,19 +69,16 @@ func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, cou
 
 	switch {
 	case wasEmpty && nodes.len > 0:
-		counts.add(isListed(l.affected, o.Member), o.At, 1)
+		l.add(key, o.At, 1)
 	case !wasEmpty && nodes.len == 0:
-		counts.add(isListed(l.affected, o.Member), o.At, -1)
+		l.add(key, o.At, -1)
 	}
 }
 
-func (c *MemberCounts) add(isAffected bool, at time.Duration, change int) {
-	curve := &c.Healthy
-	if isAffected {
-		curve = &c.Affected
-	}
-	last := (*curve)[len(*curve)-1]
-	*curve = append(*curve, Point{Time: float64(at), Value: last.Value + float64(change)})
+func (l *listings) add(key string, at time.Duration, change float64) {
+	curve := l.curves[key]
+	last := curve[len(curve)-1]
+	l.curves[key] = append(curve, Point{Time: float64(at), Value: last.Value + change})
 }
 
 // withdrawAll forgets the opinions of a node that has crashed. The order of the map does not affect the curves.
@@ -99,23 +96,25 @@ func (l *listings) endSettling() {
 	if l == nil {
 		return
 	}
-	for _, curve := range l.curves() {
-		last := (*curve)[len(*curve)-1]
-		*curve = []Point{{Value: last.Value}}
+	for key, curve := range l.curves {
+		last := curve[len(curve)-1]
+		l.curves[key] = Curve{{Value: last.Value}}
 	}
 }
 
-// SetTimeline sets Result.Timeline, if the run has recorded one. It may be called only once.
-func (d *Detection) SetTimeline(r *Result, end, unit time.Duration) {
+// SetListings adds the ListingCurves to the result, if the run has recorded them.
+func (d *Detection) SetListings(r *Result, end, unit time.Duration) {
 	if d.listings == nil {
 		return
 	}
 
-	r.Timeline = new(d.listings.Timeline)
-	r.Timeline.End = float64(end) / float64(unit)
-	for _, curve := range r.Timeline.curves() {
-		for i := range *curve {
-			(*curve)[i].Time /= float64(unit)
+	for key, recorded := range d.listings.curves {
+		var curve Curve
+		for _, p := range recorded {
+			curve = append(curve, Point{Time: p.Time / float64(unit), Value: p.Value})
 		}
+
+		last := curve[len(curve)-1]
+		r.SetCurve(key, append(curve, Point{Time: max(last.Time, float64(end)/float64(unit)), Value: last.Value}))
 	}
 }

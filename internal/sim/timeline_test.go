@@ -21,9 +21,11 @@ func TestTimelineCountsMembersAndNotOpinions(t *testing.T) {
 	}
 	d.Crashed(6*time.Second, 3)
 	var r Result
-	d.SetTimeline(&r, 7*time.Second, time.Second)
-	assert.Equal(t, &Timeline{End: 7,
-		Suspected: MemberCounts{Affected: []Point{{}, {1, 1}, {4, 0}}, Healthy: []Point{{}}},
-		Dead:      MemberCounts{Affected: []Point{{}, {3, 1}}, Healthy: []Point{{}, {5, 1}, {6, 0}}},
-	}, r.Timeline)
+	d.SetListings(&r, 7*time.Second, time.Second)
+	assert.Equal(t, Series{
+		SuspectedAffected: {{}, {1, 1}, {4, 0}, {7, 0}},
+		SuspectedHealthy:  {{}, {7, 0}},
+		DeadAffected:      {{}, {3, 1}, {7, 1}},
+		DeadHealthy:       {{}, {5, 1}, {6, 0}, {7, 0}},
+	}, r.Series)
 }

@@ -145,7 +145,7 @@ func runTrial(cfg Config) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprint(hasher.Hex(), r.ofPlugins), nil
+	return fmt.Sprint(hasher.Hex(), r.others), nil
 }
 
 // checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.

@@ -3,7 +3,7 @@ package sim
 import (
 	"context"
 	"fmt"
-	"slices"
+	"maps"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -57,7 +57,7 @@ func runPaused(cfg Config, meanwhile func() error) (string, error) {
 }
 
 // measuredText returns the values of the protocol's own metrics at each node.
-func (s *simulation) measuredText() string { return fmt.Sprint(slices.Collect(s.measurements)) }
+func (s *simulation) measuredText() string { return fmt.Sprint(maps.Collect(s.measurements)) }
 
 // runOtherNetwork makes a run with another seed and more nodes than the other trials, so that it leaves other values
 // in global variables.

@@ -19,7 +19,7 @@ type metricsResult struct {
 // node.
 func newMetricsResult(honest []map[string]float64) *metricsResult {
 	r := &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
-	r.means.SetMeasurements(slices.Values(honest))
+	r.means.SetMeasurements(sim.Request{}, slices.All(honest))
 	for m, value := range r.means.Values {
 		r.Metrics[m.Name] = value
 	}

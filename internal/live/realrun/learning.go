@@ -30,21 +30,30 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 		faultsEnded <- err
 	}()
 
-	curve := sim.NewLearningCurve(p.Dataset())
+	curve := sim.Curve{{Value: p.Dataset().BaselineError()}}
 	cycles := int(length / interval)
-	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ { // curve.Finish measures the last cycle
+	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ { // the last cycle is measured below
 		// testErrors can take longer than a cycle, because it waits for paused nodes. A cycle that has ended during
 		// that wait is skipped instead of measured late.
 		cycleEnd := start.Add(time.Duration(cycle) * interval)
 		if delay := time.Until(cycleEnd); delay > 0 && sim.IsMeasuredCycle(cycle) {
 			wait.Sleep(ctx, delay)
-			curve.Add(cycle, p.testErrors(ctx))
+			var now sim.Result
+			now.SetTestErrors(p.Request, p.testErrors(ctx).All)
+			if testError, exists := now.Value("test_error"); exists {
+				curve.Add(float64(time.Duration(cycle)*interval)/float64(time.Second), testError)
+			}
 		}
 	}
 
 	end := start.Add(length)
 	wait.Sleep(ctx, time.Until(end))
-	curve.Finish(&real.Result, cycles, p.testErrors(ctx))
+	real.SetTestErrors(p.Request, p.testErrors(ctx).All)
+	if testError, exists := real.Value("test_error"); exists {
+		curve.Finish(float64(time.Duration(cycles)*interval)/float64(time.Second), testError)
+	}
+	real.SetCurve("test_error", curve)
+	real.SetEarlyTestError(interval, time.Second)
 
 	endFaults()
 	p.expired = true // learning never becomes quiet, so the run always ends at its time limit
@@ -57,7 +66,7 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 
 // testErrors asks the audience (the nodes that the metrics count) for their test errors, concurrently. Crashed and
 // paused nodes do not reply, and are left out.
-func (p *processes) testErrors(ctx context.Context) (errs sim.TestErrors) {
+func (p *processes) testErrors(ctx context.Context) (errs sim.Column) {
 	const timeout = time.Second
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -71,9 +80,9 @@ func (p *processes) testErrors(ctx context.Context) (errs sim.TestErrors) {
 		status, _ := c.Status(ctx) // after an error, TestError is nil
 		return status.TestError
 	}
-	for _, testError := range parallel.Each(p.audience, ask) {
+	for i, testError := range parallel.Each(p.audience, ask) {
 		if testError != nil {
-			errs.Add(*testError)
+			errs = append(errs, sim.Cell{ID: p.audience[i], Value: *testError})
 		}
 	}
 	return errs

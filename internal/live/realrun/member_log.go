@@ -164,7 +164,7 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	detection.SetRate(r, nodeTime)
 	if cfg.Protocol.Membership().FullView {
 		detection.SetAlarms(r, nodeTime)
-		detection.SetTimeline(r, end, time.Second)
+		detection.SetListings(r, end, time.Second)
 	}
 	return nil
 }

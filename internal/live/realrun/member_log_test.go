@@ -74,9 +74,10 @@ func TestACrashAfterTheLastOpinionEndsAnAccusation(t *testing.T) {
 	require.NoError(t, err)
 	cfg, err := design.Points[0].Setup.Config(1)
 	require.NoError(t, err)
-	cfg.Timeline = true
+	cfg.Request.Listings = true
 
 	var r sim.Result
 	require.NoError(t, l.setMetrics(&r, cfg))
-	assert.Equal(t, []sim.Point{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}}, r.Timeline.Dead.Healthy)
+	dead := r.Series[sim.DeadHealthy]
+	assert.Equal(t, sim.Curve{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}, {Time: dead.End()}}, dead)
 }

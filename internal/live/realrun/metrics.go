@@ -25,7 +25,7 @@ func (o *outcome) setSpread() {
 		}
 	}
 	if live > 0 {
-		o.Curve = sim.CoverageCurve(delays, live*len(o.messages), time.Second)
+		o.SetCurve(sim.DelayCurve, sim.NewDelayCurve(delays, live*len(o.messages), time.Second))
 	}
 
 	tally := observe.Tally(summaries...)
@@ -152,11 +152,13 @@ func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) erro
 		return err
 	}
 
-	var nodes []map[string]float64
-	for _, status := range statuses {
-		nodes = append(nodes, status.Metrics)
-	}
-	r.SetMeasurements(slices.Values(nodes))
+	r.SetMeasurements(p.Request, func(yield func(int, map[string]float64) bool) {
+		for _, status := range statuses {
+			if !yield(int(status.Node), status.Metrics) {
+				return
+			}
+		}
+	})
 	return nil
 }
 

@@ -155,24 +155,24 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			Hash:   r.Hash,
 			Origin: r.Origin,
 			Result: sim.Result{
-				End:      r.End,
-				Live:     r.Live,
-				Hops:     r.Hops,
-				Curve:    r.Curve,
-				Flaps:    r.Flaps,
-				Timeline: r.Timeline,
-				Repairs:  r.Repairs,
+				End:     r.End,
+				Live:    r.Live,
+				Hops:    r.Hops,
+				Flaps:   r.Flaps,
+				Rows:    r.Rows,
+				Repairs: r.Repairs,
 
 				IdleFaults: r.IdleFaults,
 			},
 		}
+		r.restoreSeries(&run.Result, d.Points[r.Index/d.Runs])
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)
 		if run.IdleFaults == nil { // the part may be from a release that does not record them
 			run.IdleFaults = alwaysIdleFaults(d.Points[r.Index/d.Runs])
 		}
 
 		for name, value := range r.Metrics {
-			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
+			if _, isKnown := sim.LookupMetric(name); !isKnown {
 				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)
 			}
 			run.Set(name, value)

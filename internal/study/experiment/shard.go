@@ -62,15 +62,18 @@ type partRun struct {
 	Live    int                `json:"living"`
 	Metrics map[string]float64 `json:"metrics"`
 	Hops    []int              `json:"hops"`
-	Curve   []sim.Point        `json:"curve,omitempty"`
+	Curve   sim.Curve          `json:"curve,omitempty"` // see storeSeries
 	Hash    string             `json:"trace_hash,omitempty"`
 
 	Flaps    []sim.Flap    `json:"flaps,omitempty"`
-	Timeline *sim.Timeline `json:"timeline,omitempty"`
+	Timeline *partTimeline `json:"timeline,omitempty"`
 	Origin   Origin        `json:"origin,omitzero"`
 	Repairs  int           `json:"repairs,omitempty"`
 
 	IdleFaults map[int]fault.Idleness `json:"idle_faults,omitempty"`
+
+	Series sim.Series `json:"series,omitempty"`
+	Rows   sim.Rows   `json:"rows,omitempty"`
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.
@@ -88,21 +91,22 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 		for m, value := range run.Values {
 			metrics[m.Name] = value
 		}
-		p.Runs = append(p.Runs, partRun{
-			Index:    i,
-			End:      run.End,
-			Live:     run.Live,
-			Metrics:  metrics,
-			Hops:     run.Hops,
-			Curve:    run.Curve,
-			Hash:     run.Hash,
-			Flaps:    run.Flaps,
-			Timeline: run.Timeline,
-			Origin:   run.Origin,
-			Repairs:  run.Repairs,
+		stored := partRun{
+			Index:   i,
+			End:     run.End,
+			Live:    run.Live,
+			Metrics: metrics,
+			Hops:    run.Hops,
+			Hash:    run.Hash,
+			Flaps:   run.Flaps,
+			Rows:    run.Rows,
+			Origin:  run.Origin,
+			Repairs: run.Repairs,
 
 			IdleFaults: run.IdleFaults,
-		})
+		}
+		stored.storeSeries(run.Series, d.Points[i/d.Runs])
+		p.Runs = append(p.Runs, stored)
 	}
 
 	p.Checksum = p.checksum()

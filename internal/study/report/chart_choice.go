@@ -42,8 +42,8 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 	if s.Chart == TimelineChart || (s.Chart == "" && prefersTimeline(d)) {
 		// Record the coverage curve beside the timeline, because a merge of shards may ask for either chart.
 		for _, p := range d.Points {
-			p.Setup.Timeline = true
-			p.Setup.Curve = p.Publishes()
+			p.Setup.Request.Listings = true
+			p.Setup.Request.Delays = p.Publishes()
 		}
 		return Figure{isTimeline: true, Note: membersOverTime.otherMetricNote(d)}, checkTimeline(d)
 	}

@@ -36,14 +36,14 @@ func prepareCoverageChart(d *experiment.Design) error {
 	}
 
 	for _, p := range d.Points {
-		p.Setup.Curve = true // even if this figure is refused below, because a merge of shards may ask for it
+		p.Setup.Request.Delays = true // even if this figure is refused below, because a merge of shards may ask for it
 	}
 	return coverageOverTime.checkMetric(d)
 }
 
 // lacksCurves reports whether some point has a coverage, although none of its runs has recorded the coverage over time.
 func (r *Report) lacksCurves() bool {
-	hasCurve := func(run experiment.Run) bool { return run.Curve != nil }
+	hasCurve := func(run experiment.Run) bool { return run.Series[sim.DelayCurve] != nil }
 	for _, p := range r.Points {
 		if p.Metrics["coverage"] != nil && !slices.ContainsFunc(p.Runs, hasCurve) {
 			return true
@@ -77,7 +77,7 @@ func (r *Report) coverageChart(f Figure) render.Chart {
 		}
 		var curves [][]sim.Point
 		for _, run := range p.Runs {
-			curves = append(curves, run.Curve)
+			curves = append(curves, run.Series[sim.DelayCurve])
 		}
 		times, means := meanCurve(curves, r.design.Scenario.IsSynchronous())
 

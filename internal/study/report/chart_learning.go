@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
 )
@@ -22,7 +23,7 @@ func (p Summary) learningCurve() (curve []CyclePoint) {
 
 	byCycle := make(map[int][]float64)
 	for _, run := range p.Runs {
-		for _, point := range run.Curve {
+		for _, point := range experiment.TestErrorByCycle(run.Series, *p.Point) {
 			cycle := int(point.Time)
 			byCycle[cycle] = append(byCycle[cycle], point.Value)
 		}

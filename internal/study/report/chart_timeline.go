@@ -60,7 +60,7 @@ func checkTimeline(d *experiment.Design) error {
 // run for another figure.
 func (r *Report) hasTimelines() bool {
 	for _, p := range r.Points {
-		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Timeline == nil }) {
+		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Series[sim.DeadHealthy] == nil }) {
 			return false
 		}
 	}
@@ -80,7 +80,7 @@ func (r *Report) timelineChart(f Figure) render.Chart {
 	end := 1.0 // the end of the longest run, but at least 1 second or round
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
-			end = max(end, run.Timeline.End)
+			end = max(end, run.Series[sim.DeadHealthy].End())
 		}
 	}
 
@@ -96,19 +96,13 @@ func (r *Report) timelineChart(f Figure) render.Chart {
 
 // timelinePanel returns the panel of a point, for the times from 0 to end.
 func (r *Report) timelinePanel(f Figure, p Summary, end float64) render.Panel {
-	var suspected, dead []sim.MemberCounts
-	for _, run := range p.Runs {
-		suspected = append(suspected, run.Timeline.Suspected)
-		dead = append(dead, run.Timeline.Dead)
-	}
-
 	point := r.newCurve(Figure{}, p) // an empty curve that has the name and the keys of the point
 	return render.Panel{
 		Title: point.Name,
 		Bands: r.faultBands(p, end),
 		Plots: []render.Subplot{
-			f.countsPlot("suspected", point.Keys, suspected, end),
-			f.countsPlot("declared dead", point.Keys, dead, end),
+			f.countsPlot("suspected", point.Keys, p, sim.SuspectedAffected, sim.SuspectedHealthy, end),
+			f.countsPlot("declared dead", point.Keys, p, sim.DeadAffected, sim.DeadHealthy, end),
 		},
 	}
 }
@@ -134,8 +128,8 @@ func (r *Report) timelineCaption(end float64) string {
 
 // countsPlot plots the numbers of affected and healthy members, averaged over the runs of a point. keys holds the
 // swept values of that point.
-func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts, end float64) render.Subplot {
-	series := func(name string, curveOf func(sim.MemberCounts) []sim.Point) render.Series {
+func (f Figure) countsPlot(title string, keys []string, p Summary, affected, healthy string, end float64) render.Subplot {
+	series := func(name, key string) render.Series {
 		s := render.Series{
 			Name: f.legendName(name),
 			Keys: append(slices.Clip(keys), title), // Clip makes append copy, because other series share keys
@@ -145,34 +139,19 @@ func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts,
 			s.X = append(s.X, end*float64(step)/curveSteps)
 		}
 
-		for _, run := range runs {
-			for step, peak := range peaks(curveOf(run), s.X) {
-				s.Y[step] += peak / float64(len(runs))
+		for _, run := range p.Runs {
+			for step, at := range s.X {
+				previous := s.X[max(step-1, 0)]
+				s.Y[step] += run.Series[key].Peak(previous, at) / float64(len(p.Runs))
 			}
 		}
 		return s
 	}
 
 	return render.Subplot{Title: title, Series: []render.Series{
-		series(affectedCurve, func(c sim.MemberCounts) []sim.Point { return c.Affected }),
-		series(healthyCurve, func(c sim.MemberCounts) []sim.Point { return c.Healthy }),
+		series(affectedCurve, affected),
+		series(healthyCurve, healthy),
 	}}
-}
-
-// peaks returns, for each of the ascending times, the highest value of a step curve since the previous time. Plain
-// samples would miss a member that is dead for only a moment.
-func peaks(curve []sim.Point, times []float64) (highest []float64) {
-	value := 0.0 // the current value of the curve
-	for _, t := range times {
-		peak := value
-		for len(curve) > 0 && curve[0].Time <= t {
-			value = curve[0].Value
-			peak = max(peak, value)
-			curve = curve[1:]
-		}
-		highest = append(highest, peak)
-	}
-	return highest
 }
 
 // faultBands returns the intervals in which the faults of a point are active, up to the time end.

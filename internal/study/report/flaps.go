@@ -87,7 +87,7 @@ func (r *Report) writeFlaps(page text.Page) {
 		return
 	}
 	isAlarm := func(name string) bool { return strings.HasPrefix(name, "false_") }
-	isAboutAlarms := slices.ContainsFunc(r.shownMetrics(), isAlarm) || r.Points[0].Setup.Timeline
+	isAboutAlarms := slices.ContainsFunc(r.shownMetrics(), isAlarm) || r.Points[0].Setup.Request.Listings
 	if !isAboutAlarms {
 		return
 	}

@@ -50,7 +50,8 @@ func TestASinglePointShowsAHandfulOfMetrics(t *testing.T) {
 		r := reportOf(t, designOf(t, c.flags, c.fault))
 		assert.Equal(t, c.want, strings.Join(r.shownMetrics(), " "), c)
 		all := reportOf(t, designOf(t, c.flags+" --metrics all", c.fault))
-		assert.Equal(t, all.Result().Points, r.Result().Points, "JSON has everything")
+		assert.Subset(t, all.Result().Points[0].Metrics, r.Result().Points[0].Metrics, "asking changes no metric")
+		assert.Len(t, r.Result().Points[0].Metrics, len(r.Points[0].Metrics), "JSON has all that was measured")
 	}
 }
 

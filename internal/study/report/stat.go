@@ -99,11 +99,7 @@ func summarize(p *scenario.Point, runs []experiment.Run) Summary {
 	}
 
 	for name, all := range values {
-		st := StatOf(all)
-		if len(all) < len(runs) {
-			st.Runs = len(all)
-		}
-		s.Metrics[name] = &st
+		s.Metrics[name] = s.statOfRuns(all)
 	}
 	return s
 }

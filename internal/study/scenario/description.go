@@ -113,7 +113,7 @@ func displayFlags() []string {
 }
 
 // tableFlags lists the display flags that change the printed results.
-func tableFlags() []string { return []string{"metrics", "every-run", "baseline"} }
+func tableFlags() []string { return []string{"metrics", "per", "against", "every-run", "baseline"} }
 
 // GivenFlags returns the settings that were given, in the form in which shards store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
@@ -91,12 +92,31 @@ func lookupMetric(name string) (sim.Metric, error) {
 		return m, nil
 	}
 
+	// A name such as t_ is incomplete, perhaps because of an unset shell variable. It does not mean t.
 	names := MetricNames(sim.Metrics())
-	if i := slices.Index(names, text.Respell(name, names)); i >= 0 {
-		return sim.Metrics()[i], nil
+	isComplete := !strings.HasSuffix(name, "_")
+	for _, respelled := range []string{text.Respell(name, names), strings.ToLower(strings.ReplaceAll(name, "-", "_"))} {
+		if m, found := sim.LookupMetric(respelled); found && isComplete {
+			return m, nil
+		}
 	}
+
 	hint := text.Suggest(name, names, "gossip help simulate-metrics lists the metrics")
+	if m, found := sim.LookupMetric(statisticEnding().ReplaceAllString(name, "")); found {
+		hint = statisticHint(m)
+	}
 	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
+}
+
+// statisticEnding matches the end of a name that is meant as a statistic, such as _max or _99.9.
+var statisticEnding = lazyre.New(`_(min|max|sd|std|mean|avg|median|var|p?[\d.]+)$`)
+
+// statisticHint says which statistics a metric has.
+func statisticHint(m sim.Metric) string {
+	if !m.IsNodeValue() {
+		return m.Name + " is not a value of nodes, so it has no statistics; --per run shows its distribution"
+	}
+	return fmt.Sprintf("%s is the mean; add _min, _max, _sd, or a percentile from _1 to _100", m.Name)
 }
 
 // MetricNamed returns a metric that is known to exist.

@@ -38,9 +38,9 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 
 func (w *Sweep) addNote(note string) { w.Notes = appendNew(w.Notes, note) }
 
-// appendNew appends the texts that a list does not have yet.
-func appendNew(list []string, texts ...string) []string {
-	for _, each := range texts {
+// appendNew appends the elements that a list does not have yet.
+func appendNew[T comparable](list []T, elements ...T) []T {
+	for _, each := range elements {
 		if !slices.Contains(list, each) {
 			list = append(list, each)
 		}

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
+	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -209,6 +210,9 @@ func (s *Scenario) runRows() []settings.Row {
 
 // outputRows returns the settings that choose what the results show.
 func (s *Scenario) outputRows() []settings.Row {
+	per := flags.Choice(&s.Per, sim.PerTime, sim.PerNode, sim.PerMessage, sim.PerRun)
+	s.Per = "" // Choice has made the first word the default
+
 	return settings.InSection(settings.OutputSection, []settings.Row{
 		{
 			Name:     "metrics",
@@ -217,6 +221,22 @@ func (s *Scenario) outputRows() []settings.Row {
 			Example:  "messages",
 			For:      settings.Sweeps,
 			Everyday: settings.Sweeps,
+		},
+		{
+			Name: "per",
+			Help: "`kind` of the rows of the results and of the plot: time, node, message or run " +
+				"(default: one row for each point of a sweep)",
+			Var:      per,
+			Example:  "run",
+			For:      settings.Sweeps,
+			Everyday: settings.Sweeps,
+		},
+		{
+			Name:    "against",
+			Help:    "`name` of the swept setting or the metric on the x axis of --plot, like payload_bytes",
+			Var:     flags.Text(&s.against, "", "the name of a setting or a metric"),
+			Example: "messages",
+			For:     settings.Sweeps,
 		},
 		{
 			Name: "among",

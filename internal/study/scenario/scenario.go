@@ -24,11 +24,13 @@ type Scenario struct {
 	Metrics  []sim.Metric // the metrics to show; nil means the default metrics
 	ShowsAll bool         // --metrics all was given; Metrics is nil then
 	Metric   string       // the metric in the figure of a sweep; "" means the default
+	Per      sim.Per      // what the rows of the results stand for; "" means the points of the sweep
 	Chart    string       // the kind of figure; "" means the default
 
 	InputNotes   []string          // notes on how names and input files were read, and what was left out
 	writtenPaths map[string]string // maps resolved paths to the paths as written; see asWritten
 	hasFile      bool              // a scenario file was read
+	against      string            // the value of --against
 	baseline     string            // the values of --baseline
 
 	FaultAxes []faultAxis // the lists and ranges in the faults

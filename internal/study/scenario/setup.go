@@ -17,8 +17,7 @@ type Setup struct {
 	Writes   []sim.Write
 	Values   Values
 	Data     *dataset.Set // the data for a protocol that learns
-	Curve    bool         // the runs record sim.Result.Curve
-	Timeline bool         // the runs record sim.Result.Timeline
+	Request  sim.Request  // what the runs measure on request
 	Graphs   *Graphs      // the cache of graphs that runs share; if nil, each run makes its own graph
 
 	among     among
@@ -54,14 +53,13 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Values:   s.Values.ForNodes(n, seed),
 		Error:    s.Error,
 		Until:    s.Until,
-		Curve:    s.Curve,
 		Zones:    topology.ZonesOf(s.Topology, graph),
 		Settle:   s.Settle,
 		Writes:   s.Writes,
 		Signed:   s.Node.Signed,
 		Compress: s.Node.Compress,
 		Data:     s.Data,
-		Timeline: s.Timeline,
+		Request:  s.Request,
 	}
 	cfg.Network.Table = netmodel.PlaceInCities(s.Links.Table, n, seed)
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {

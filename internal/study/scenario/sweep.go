@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/model/settings"
+	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -21,8 +22,12 @@ type Sweep struct {
 	Swept    []Axis // the axes that have several values
 
 	Baseline Combination // the values of --baseline; nil without it
+	Against  Against     // what --against names; the zero value without it
 	Version  string      // the version of the program that makes the runs
 	Inputs   []Input     // see HashInputs
+
+	// RowMetrics are the columns of the rows of --per, if Scenario.HasRows. The first one is the most important.
+	RowMetrics []sim.Metric
 
 	File topology.FileInfo // how the graph differs from the topology file
 
@@ -114,6 +119,9 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	}
 
 	if err := w.check(); err != nil {
+		return nil, err
+	}
+	if err := w.setRequests(); err != nil {
 		return nil, err
 	}
 	return w, w.checkLies()

@@ -14,7 +14,7 @@ import (
 type Outcome struct {
 	Metrics map[string]float64 `json:"metrics"` // the metrics that have a finite value, by name
 
-	// Times and Coverage are the curve of sim.Result. They are empty if the run has no messages.
+	// Times and Coverage are the curve sim.DelayCurve. They are empty if the run has no messages.
 	Times    []float64 `json:"times"`
 	Coverage []float64 `json:"coverage"`
 }
@@ -33,7 +33,7 @@ func (r Recorder) Measure(ctx context.Context, side url.Values) (Outcome, error)
 	}
 
 	design.Runs = 1
-	design.Points[0].Setup.Curve = true
+	design.Points[0].Setup.Request.Delays = true
 	runs, err := design.MakeRuns(ctx, nil)
 	if err != nil {
 		return outcome, err
@@ -50,7 +50,7 @@ func (r Recorder) Measure(ctx context.Context, side url.Values) (Outcome, error)
 			outcome.Metrics[metric.Name] = value
 		}
 	}
-	for _, point := range run.Curve {
+	for _, point := range run.Series[sim.DelayCurve] {
 		outcome.Times = append(outcome.Times, point.Time)
 		outcome.Coverage = append(outcome.Coverage, point.Value)
 	}

@@ -8,7 +8,8 @@ import { presetOf, withFlags } from './settings.js';
 
 // Flags that change nothing in the picture of one run.
 const hidden = [
-  'runs', 'error', 'values', 'metrics', 'baseline', 'warmup', 'every-run', 'trace-hash', 'data', 'label',
+  'runs', 'error', 'values', 'metrics', 'baseline', 'warmup', 'every-run', 'trace-hash', 'data', 'label', 'per',
+  'against',
 ];
 
 const markup = `

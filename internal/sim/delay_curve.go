@@ -8,14 +8,19 @@ import (
 // curvePoints is the least number of points to which a long curve is reduced. It may keep up to twice as many.
 const curvePoints = 512
 
-// CoverageCurve returns the mean coverage over the time since publishing, in multiples of unit. delays has the delay
-// of each delivery, and is sorted in place. fullCoverage is the number of deliveries that full coverage takes.
+// DelayCurve is the key of a curve in Result.Series: the mean coverage by the time since the publication of a message,
+// among the nodes that are live at the end. It is the distribution function of the delivery times. The curve is missing
+// if no message was accepted.
+const DelayCurve = "coverage by delay"
+
+// NewDelayCurve returns the curve DelayCurve, with times in multiples of unit. delays has the delay of each delivery,
+// and is sorted in place. fullCoverage is the number of deliveries that full coverage takes.
 //
 // If there are at most 2*curvePoints different delays, as with rounds, each gets a point. Otherwise a point is left out
 // if it would add less than 1/curvePoints of the deliveries.
-func CoverageCurve(delays []time.Duration, fullCoverage int, unit time.Duration) (points []Point) {
+func NewDelayCurve(delays []time.Duration, fullCoverage int, unit time.Duration) (points Curve) {
 	if len(delays) == 0 {
-		return []Point{{}} // the coverage stays 0
+		return Curve{{}} // the coverage stays 0
 	}
 
 	slices.Sort(delays)

@@ -1,0 +1,94 @@
+package sim
+
+import (
+	"slices"
+
+	"gossip/internal/core/gossip"
+)
+
+// details counts packets for single nodes and messages. A run has it only if its request needs it, because the counts
+// would slow a large run down.
+type details struct {
+	sentBytes  []int64 // the bytes of all packets that each node has sent
+	sentCopies []int64 // the payload packets that each node has sent
+	messages   []messageDetails
+}
+
+// messageDetails counts the copies of one message.
+type messageDetails struct {
+	sent            int64 // the copies that were sent
+	sentByOutsiders int64 // those among them that a node outside the audience has sent
+
+	arrived       []int32 // the copies that arrived at each node since its start; nil before the first one
+	arrivedAtDead int     // the copies that arrived at nodes that have crashed since
+}
+
+// newDetails returns nil if the request needs no details.
+func newDetails(q Request, nodes, messages int) *details {
+	needsCounts := func(m Metric) bool {
+		isOfSingleNodes := q.Per == PerNode || m.Base() != m.Name
+		isCountOfCopies := m.Base() == "traffic" || m.Base() == "duplicates"
+		return m.Base() == "sent_bytes" || (isCountOfCopies && isOfSingleNodes)
+	}
+	if q.Per != PerMessage && !slices.ContainsFunc(q.Metrics, needsCounts) {
+		return nil
+	}
+
+	return &details{
+		sentBytes:  make([]int64, nodes),
+		sentCopies: make([]int64, nodes),
+		messages:   make([]messageDetails, messages),
+	}
+}
+
+// countSentInDetail adds a packet that the tally counts to the details.
+func (t *tally) countSentInDetail(from uint32, p *gossip.Packet, size int) {
+	t.details.sentBytes[from] += int64(size)
+	if !p.Kind.Payload() {
+		return
+	}
+
+	t.details.sentCopies[from]++
+	message := &t.details.messages[t.indexOf(p.Message)]
+	message.sent++
+	if !t.sim.audience.measures(from) {
+		message.sentByOutsiders++
+	}
+}
+
+// countArrivedInDetail adds a copy that has arrived at a node to the details (change is 1), or removes it (-1).
+func (t *tally) countArrivedInDetail(to uint32, p *gossip.Packet, change int32) {
+	message := &t.details.messages[t.indexOf(p.Message)]
+	if message.arrived == nil {
+		message.arrived = make([]int32, t.sim.n)
+	}
+	message.arrived[to] += change
+}
+
+// nodeEnded notes that a node has crashed.
+func (d *details) nodeEnded(i uint32) {
+	for k := range d.messages {
+		if message := &d.messages[k]; message.arrived != nil {
+			message.arrivedAtDead += int(message.arrived[i])
+			message.arrived[i] = 0
+		}
+	}
+}
+
+// arrivedAt returns how many copies of all messages have arrived at a node since its start.
+func (d *details) arrivedAt(i int) (copies int) {
+	for _, message := range d.messages {
+		if message.arrived != nil {
+			copies += int(message.arrived[i])
+		}
+	}
+	return copies
+}
+
+// arrivedAtLive returns how many copies have arrived at the live nodes since their starts.
+func (m *messageDetails) arrivedAtLive() (copies int) {
+	for _, count := range m.arrived {
+		copies += int(count)
+	}
+	return copies
+}

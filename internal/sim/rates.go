@@ -1,0 +1,52 @@
+package sim
+
+import (
+	"slices"
+	"time"
+)
+
+// This file defines the metrics whose curves show traffic as it happens, instead of its sum since the start.
+
+// totalsOfTraffic names the metrics that are totals. Their curves show the increase per unit of time.
+var totalsOfTraffic = []string{
+	"messages", "payload_messages", "control_messages", "batches", "payload_bytes", "control_bytes", "between_messages",
+	"between_bytes", "lost", "rejected", "member_messages", "between_membership",
+}
+
+// totalsPerNode names the metrics that are totals per node. Their curves show the increase per live node and unit of
+// time.
+var totalsPerNode = []string{"traffic", "sent_bytes"}
+
+// meanRates names the metrics that are rates already, but averaged over the run. Their curves have the same unit.
+var meanRates = []string{"member_load", "member_bytes", "member_bandwidth"}
+
+// IsRate reports whether the curve of the metric is a rate. Such a curve should be read with Curve.Mean.
+func (m Metric) IsRate() bool { return m.IsTotal() || slices.Contains(meanRates, m.Name) }
+
+// IsTotal reports whether the curve of the metric has the metric's unit per second, or per round.
+func (m Metric) IsTotal() bool {
+	return slices.Contains(totalsOfTraffic, m.Name) || slices.Contains(totalsPerNode, m.Name)
+}
+
+// countOf returns the count since the start on which a rate is based, and the divisor that turns its increase during
+// the elapsed time into the rate. r has the metrics as they are now.
+func (s *simulation) countOf(m Metric, r *Result, elapsed time.Duration) (total, divisor float64) {
+	t := &s.tally
+	nodeTimeIn := func(unit time.Duration) float64 { return float64(s.liveAmong()) * float64(elapsed) / float64(unit) }
+
+	switch m.Name {
+	case "traffic":
+		_, live := s.measuredAudience()
+		return float64(t.payload.packets - t.sentByOutsiders), float64(live) * s.inUnits(float64(elapsed))
+	case "sent_bytes":
+		bytes := t.payload.bytes + t.control.bytes + t.membership.bytes - t.warmupMembers.bytes
+		return float64(bytes), nodeTimeIn(s.timeUnit())
+	case "member_load":
+		return float64(t.membership.packets - t.warmupMembers.packets), nodeTimeIn(s.cfg.Protocol.Period())
+	case "member_bytes":
+		return float64(t.membership.bytes - t.warmupMembers.bytes), nodeTimeIn(s.cfg.Protocol.Period())
+	case "member_bandwidth":
+		return float64(t.membership.systemBytes - t.warmupMembers.systemBytes), nodeTimeIn(time.Second)
+	}
+	return r.valueOrNaN(m.Name), s.inUnits(float64(elapsed))
+}

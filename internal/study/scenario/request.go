@@ -1,0 +1,190 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+)
+
+// This file turns --metrics, --metric, --per and --against into what the runs must measure.
+
+// Against is what --against puts on the x axis. At most one field is set.
+type Against struct {
+	Setting string // the name of a swept axis
+	Metric  sim.Metric
+}
+
+// HasRows reports whether --per asks for rows that each run must record: times, nodes or messages.
+func (s *Scenario) HasRows() bool { return s.Per != "" && s.Per != sim.PerRun }
+
+// ListsRuns reports whether the results have a row for each run.
+func (s *Scenario) ListsRuns() bool {
+	return s.Per == sim.PerRun || (s.Per == "" && s.IsOn("every-run"))
+}
+
+// setRequests tells the runs of each point what to measure.
+func (w *Sweep) setRequests() (err error) {
+	s := w.Scenario
+	if w.Against, err = w.findAgainst(); err != nil {
+		return err
+	}
+
+	requested := w.namedMetrics()
+	if s.HasRows() {
+		if w.RowMetrics, err = w.chooseRowMetrics(requested); err != nil {
+			return err
+		}
+		requested = w.RowMetrics
+	} else if s.ShowsAll {
+		requested = appendNew(requested, sim.Metrics()...)
+	}
+
+	for _, p := range w.Points {
+		possible := slices.DeleteFunc(slices.Clone(requested), func(m sim.Metric) bool { return !p.CanHave(m) })
+		p.Setup.Request = sim.Request{Metrics: possible, Per: s.Per}
+	}
+	return nil
+}
+
+// findAgainst looks up the name of --against. A swept setting comes before a metric of the same name.
+func (w *Sweep) findAgainst() (Against, error) {
+	name := w.Scenario.against
+	if name == "" {
+		return Against{}, nil
+	}
+	if axis, isSwept := w.sweptAxis(name); isSwept {
+		return Against{Setting: axis.Name}, nil
+	}
+
+	m, err := lookupMetric(name)
+	if err == nil {
+		return Against{Metric: m}, w.checkMetric("--against", m)
+	}
+
+	isSetting := func(axis Axis) bool { return text.SameName(name, axis.Name) }
+	if slices.ContainsFunc(w.axes, isSetting) || w.Scenario.Flag(name) != nil {
+		return Against{}, problem.Usagef("--against %s: this setting has only one value", name).
+			WithHint("give it a list or a range, or name a metric")
+	}
+
+	var names []string
+	for _, axis := range w.Swept {
+		names = append(names, w.Scenario.AsTyped(axis.Name))
+	}
+	names = append(names, MetricNames(sim.Metrics())...)
+	return Against{}, problem.Usagef("--against: %q is neither a swept setting nor a metric", name).
+		WithHint(text.Suggest(name, names, "gossip help simulate-metrics lists the metrics"))
+}
+
+// namedMetrics returns the metrics that the flags name: those of --metrics, --metric and --against, in this order.
+func (w *Sweep) namedMetrics() []sim.Metric {
+	named := slices.Clone(w.Scenario.Metrics)
+	if m, err := lookupMetric(w.Scenario.Metric); err == nil { // otherwise CheckMetrics refuses the name
+		named = appendNew(named, m)
+	}
+	if m := w.Against.Metric; m.Name != "" {
+		named = appendNew(named, m)
+	}
+	return named
+}
+
+// chooseRowMetrics returns the value of Sweep.RowMetrics. named is the result of namedMetrics.
+func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
+	s := w.Scenario
+	if s.IsOn("every-run") {
+		return nil, problem.Usagef("--every-run and --per %s ask for different rows", s.Per).WithHint("omit one of them")
+	}
+	if s.Per == sim.PerMessage && !w.AnyPoint(Point.Publishes) {
+		return nil, problem.Usagef("--per message: the runs have no messages").
+			WithHint("use --per time, node or run")
+	}
+	for _, m := range named {
+		if !m.HasRows(s.Per) {
+			return nil, w.noRowsError(m)
+		}
+	}
+
+	switch {
+	case s.ShowsAll:
+		return appendNew(w.withRows(sim.Metrics()), named...), nil
+	case s.Metrics == nil && s.Metric == "":
+		return appendNew(w.withRows(w.defaultRowMetrics()), named...), nil
+	}
+	return named, nil
+}
+
+// withRows returns those of the metrics that have rows in some runs of the sweep.
+func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
+	isReal := w.Scenario.Command == settings.Run
+	return slices.DeleteFunc(metrics, func(m sim.Metric) bool {
+		isExpected := w.AnyPoint(func(p Point) bool { return p.Expects(m) })
+		return !isExpected || !m.HasRows(w.Scenario.Per) || (isReal && m.IsSimulatedOnly())
+	})
+}
+
+// defaultRowMetrics returns the metrics of the rows if the user names none, most important first. The caller drops those
+// that do not apply.
+func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
+	hasOverlay := w.AnyPoint(func(p Point) bool { return p.Setup.Protocol.HasOverlay() })
+	isAboutMembership := !w.AnyPoint(Point.Publishes) || !w.Scenario.IsGiven("protocol")
+
+	var ofMembership, ofWork []string
+	switch w.Scenario.Per {
+	case sim.PerTime:
+		ofMembership = []string{"view_accuracy", "member_bandwidth"}
+		if hasOverlay {
+			ofMembership = []string{"in_degree_sd", "clustering", "view_accuracy"}
+		}
+		ofWork = []string{"agreement", "test_error", "estimate", "true_value", "relative_error", "coverage", "traffic"}
+	case sim.PerNode:
+		ofMembership = []string{"view_accuracy"}
+		if hasOverlay {
+			ofMembership = []string{"in_degree", "view_accuracy"}
+		}
+		ofWork = []string{"test_error", "estimate", "t", "hop"}
+	case sim.PerMessage:
+		ofWork = []string{"t_last", "t_avg", "coverage", "rmr"}
+	}
+
+	names := ofWork
+	if isAboutMembership && w.AnyPoint(Point.HasMembership) && w.AnyPoint(Point.spreads) {
+		names = append(ofMembership, ofWork...)
+	}
+	if w.Scenario.Per == sim.PerNode {
+		names = append(names, "degree", "sent_bytes")
+	}
+
+	for _, name := range names {
+		metrics = append(metrics, MetricNamed(name))
+	}
+	if len(w.withRows(slices.Clone(metrics))) == 0 { // the nodes have neither work nor a membership
+		return []sim.Metric{MetricNamed("messages")}
+	}
+	return metrics
+}
+
+// noRowsError returns the error for a metric that has no meaning for the rows of --per.
+func (w *Sweep) noRowsError(m sim.Metric) error {
+	per := w.Scenario.Per
+	reason := map[sim.Per]string{
+		sim.PerTime:    "describes a whole run, and has no value at a moment",
+		sim.PerNode:    "is not a value that each node has",
+		sim.PerMessage: "is not a value that each message has",
+	}[per]
+
+	const maxListed = 12
+	hint := "gossip help simulate-metrics says which metrics have such rows"
+	switch possible := MetricNames(w.withRows(sim.Metrics())); {
+	case per != sim.PerTime && len(possible) <= maxListed, per == sim.PerMessage:
+		hint = "these runs have " + text.And(possible)
+	case m.HasNeed(settings.Spreading) && m.Unit == "time":
+		hint = "use coverage, or --per message"
+	case strings.HasPrefix(m.Name, "detect_"):
+		hint = "use view_accuracy"
+	}
+	return problem.Usagef("--per %s: %s %s", per, m.Name, reason).WithHint(hint)
+}
