@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+)
+
+// metricGroup holds the metrics that the same kinds of run report.
+type metricGroup struct {
+	title   string
+	prefix  string // a prefix of the metrics' definitions that the title makes redundant
+	metrics []sim.Metric
+}
+
+// metricGroups returns all metrics of the simulator, each in one group.
+func metricGroups() []metricGroup {
+	const (
+		spreading = iota
+		aggregation
+		learning
+		anyProtocol
+		membership
+		writes
+		ownedByPlugin
+	)
+	groups := []metricGroup{
+		spreading:     {title: "Protocols that spread messages"},
+		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
+		learning:      {title: "Protocols that train a model", prefix: "learning: "},
+		anyProtocol:   {title: "All protocols"},
+		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
+		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
+		ownedByPlugin: {title: "Single protocols and memberships"},
+	}
+
+	for _, m := range sim.Metrics() {
+		var group *metricGroup
+		switch {
+		case m.Owner() != "":
+			group = &groups[ownedByPlugin]
+		case m.HasNeed(settings.Membership):
+			group = &groups[membership]
+		case m.HasNeed(settings.Learning):
+			group = &groups[learning]
+		case m.HasNeed(settings.Writes):
+			group = &groups[writes]
+		case m.HasNeed(settings.Aggregation):
+			group = &groups[aggregation]
+		case m.HasNeed(settings.Spreading):
+			group = &groups[spreading]
+		default:
+			group = &groups[anyProtocol]
+		}
+
+		m.Doc = strings.TrimPrefix(m.Doc, group.prefix)
+		group.metrics = append(group.metrics, m)
+	}
+	return slices.DeleteFunc(groups, func(g metricGroup) bool { return g.metrics == nil })
+}
+
+func newMetricsTopic(c *cli) *cobra.Command {
+	help := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
+		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
+		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
+		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
+		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
+		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
+		"false_alarm_rate under \"Runs with a membership other than static\".\n"
+
+	for _, group := range metricGroups() {
+		help += "\n" + group.title + ":\n\n"
+		for _, m := range group.metrics {
+			help += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
+		}
+	}
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
+}
