@@ -15,6 +15,11 @@
 // rounds of the papers: nodes make all contacts of a round with the state at its start, and the messages
 // arrive at its end. Result.Time and the metrics of time are in seconds or in rounds accordingly.
 //
+// # Measuring
+//
+// A run sets its usual metrics at its end. Config.Request asks for more: costly metrics, statistics of the values of
+// nodes, curves over time (Series), and the values of single nodes or messages (Rows). A request never changes the run.
+//
 // # Determinism
 //
 // A run depends only on its Config: the same seed gives the same trace on every machine. Times are whole

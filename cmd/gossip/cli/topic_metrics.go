@@ -25,15 +25,18 @@ func metricGroups() []metricGroup {
 		aggregation
 		learning
 		anyProtocol
+		graph
 		membership
 		writes
 		ownedByPlugin
 	)
+	const graphPrefix = "graph: "
 	groups := []metricGroup{
 		spreading:     {title: "Protocols that spread messages"},
 		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
 		learning:      {title: "Protocols that train a model", prefix: "learning: "},
 		anyProtocol:   {title: "All protocols"},
+		graph:         {title: "The graph of the live nodes and their peers, at the end of any run", prefix: graphPrefix},
 		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
 		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
 		ownedByPlugin: {title: "Single protocols and memberships"},
@@ -44,6 +47,8 @@ func metricGroups() []metricGroup {
 		switch {
 		case m.Owner() != "":
 			group = &groups[ownedByPlugin]
+		case strings.HasPrefix(m.Doc, graphPrefix):
+			group = &groups[graph]
 		case m.HasNeed(settings.Membership):
 			group = &groups[membership]
 		case m.HasNeed(settings.Learning):
@@ -70,14 +75,33 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
 		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
 		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
+		"After its unit, each metric lists the rows that it can have besides --per run. With --per time, a metric " +
+		"has the value that a run would report if it ended then, and packets and bytes are rates.\n\n" +
+		"A metric with rows per node is a value of nodes. Its name gives the mean over the live nodes. Add _min, " +
+		"_max, _sd or a percentile for another statistic, as in estimate_min, sent_bytes_max or t_95.\n\n" +
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
 	for _, group := range metricGroups() {
 		help += "\n" + group.title + ":\n\n"
 		for _, m := range group.metrics {
-			help += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
+			help += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit)+rowsText(m))
 		}
 	}
 	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
+}
+
+// rowsText lists the kinds of rows that a metric has, as in " (per time, node)".
+func rowsText(m sim.Metric) string {
+	var kinds []string
+	for _, per := range []sim.Per{sim.PerTime, sim.PerNode, sim.PerMessage} {
+		if m.HasRows(per) {
+			kinds = append(kinds, string(per))
+		}
+	}
+
+	if kinds == nil {
+		return ""
+	}
+	return " (per " + strings.Join(kinds, ", ") + ")"
 }
