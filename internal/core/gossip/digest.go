@@ -135,8 +135,13 @@ func (p *peerProgress) set(peer NodeID, end int) {
 	(*p)[peer] = end
 }
 
-// complete reports whether every peer has all messages of the node.
+// complete reports whether every peer has all messages of the node. It visits at most one peer more than p has entries,
+// which matters in a complete graph, because each node calls it in each cycle.
 func (p peerProgress) complete(n *Node) bool {
+	if n.store.end == 0 {
+		return true
+	}
+
 	for k := range n.peers.Len() {
 		if p[n.peers.At(k)] < n.store.end {
 			return false
