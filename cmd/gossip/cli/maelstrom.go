@@ -78,7 +78,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		return err
 	}
 
-	args = scenario.JoinTopologyName(args)
+	args = scenario.NormalizeTopology(args)
 	if len(args) == 0 {
 		args = []string{maelstromTopology}
 	}

@@ -138,9 +138,10 @@ func newScenariosTopic(c *cli) *cobra.Command {
 A sweep simulates every combination of several values. Where gossip simulate takes a number that describes the
 network, the messages, the protocol or a fault, it also takes a list such as 1e3,1e4,1e5, a range such as
 1..5, or a range with a step such as 0..50%:10%. Numbers that are invalid without a unit take that of the last
-value, as in 10,20,50ms. --protocol, --membership and TOPOLOGY take lists of names. Each
-combination is a point of the sweep and a row of the result table; --plot draws the results. A number in a fault
-is named after the fault: --fault 'crash 0..50%:10% at 1s,2s' sweeps over crash_fraction and crash_start.
+value, as in 10,20,50ms. --protocol, --membership and TOPOLOGY take lists of names. In a list, each topology
+can have its parameter, as in 'random 4,tree 3,full'. Each combination is a point of the sweep and a row of the result
+table; --plot draws the results. A number in a fault is named after the fault: --fault 'crash 0..50%:10% at 1s,2s'
+sweeps over crash_fraction and crash_start.
 
 A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE
 runs it with real processes. start-network, compare and judge take --scenario too, with one value for each key; a note

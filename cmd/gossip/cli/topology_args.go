@@ -98,6 +98,6 @@ func kindNames() []string {
 // passed to wants. A topology in two words, such as "power law", counts as one argument.
 func wantsTopology(topologyName string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
-		return wants(topologyName, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))
+		return wants(topologyName, "[the parameter of the topology]")(cmd, scenario.NormalizeTopology(args))
 	}
 }

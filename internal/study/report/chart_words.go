@@ -144,7 +144,8 @@ func (r *Report) subtitle() string { return r.subtitleWith(r.design.TypedFaults(
 func (r *Report) subtitleWith(faults []string) string {
 	var parts []string
 	for _, s := range r.Points[0].Settings {
-		isOfSweptTopology := s.Owner == "topology" && r.design.Sweeps("topology")
+		isGivenFlag := s.IsTopologyFlag() && r.design.Scenario.IsGiven(strings.ReplaceAll(s.Name, "_", "-"))
+		isOfSweptTopology := s.Owner == "topology" && r.design.Sweeps("topology") && !isGivenFlag
 		if r.design.Sweeps(s.Name) || isOfSweptTopology {
 			continue
 		}

@@ -52,12 +52,30 @@ func (r *Report) addSettingRows(t *text.Table) {
 	for _, entry := range following {
 		t.Row("follows", entry)
 	}
+	if varies["topology"] {
+		r.addTopologyFlagRows(t)
+	}
 
 	if params := r.paramsOfSweptOwners(varies, r.isFromPreset); len(params) > 0 {
 		t.Row("preset", strings.Join(params, ", "))
 	}
 	if params := r.paramsOfSweptOwners(varies, r.isGivenForSome); len(params) > 0 {
 		t.Row("params", strings.Join(params, ", "))
+	}
+}
+
+// addTopologyFlagRows adds a row for each parameter of the swept topologies that their column does not show.
+func (r *Report) addTopologyFlagRows(t *text.Table) {
+	var listed []string
+	for _, p := range r.design.Points {
+		for _, s := range p.Settings {
+			if !s.IsTopologyFlag() || r.design.Sweeps(s.Name) || slices.Contains(listed, s.Name) {
+				continue
+			}
+			listed = append(listed, s.Name)
+			values := strings.Join(scenario.SomeDistinct(r.valuesOf(s.Name)), ", ")
+			t.Row("params", "for "+p.Setup.Topology.Kind+": "+s.Name+" "+values)
+		}
 	}
 }
 

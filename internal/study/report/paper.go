@@ -111,7 +111,7 @@ func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 func (r *Report) paperKeys(p Summary) []string {
 	cells := r.sweptTexts(p)
 	for i, axis := range r.design.Swept {
-		if axis.Name != "topology" { // keep the cell of the topology, which also has its parameters
+		if axis.Name != "topology" { // keep the cell of the topology, which also has its parameter
 			value := r.design.Scenario.ValueText(axis.Name, p.Values[axis.Name])
 			cells[i] = text.Printable(value)
 		}

@@ -94,12 +94,8 @@ func (r *Report) metrics() []sim.Metric {
 func (r *Report) sweptTexts(p Summary) (cells []string) {
 	for _, axis := range r.design.Swept {
 		cell := p.Values[axis.Name].Shown()
-		if axis.Name == "topology" { // add its parameters, as in "random 3"
-			for _, s := range p.Settings {
-				if s.Owner == "topology" {
-					cell += " " + s.Value.Text
-				}
-			}
+		if axis.Name == "topology" {
+			cell = p.TopologyText()
 		}
 		cells = append(cells, text.Printable(cell))
 	}

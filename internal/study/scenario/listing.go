@@ -22,6 +22,12 @@ type Setting struct {
 	IsMinor bool // the text of a report omits the setting
 }
 
+// IsTopologyFlag reports whether the setting is a parameter of a topology that has a flag, such as --reachable.
+func (s Setting) IsTopologyFlag() bool {
+	flag := strings.ReplaceAll(strings.TrimPrefix(s.Name, topologyPrefix), "_", "-")
+	return s.Owner == "topology" && isTopologyFlag(flag)
+}
+
 // listSettings lists everything that is set for a point, given or by default.
 func (s *Scenario) listSettings(values Combination, setup *Setup) []Setting {
 	var all []Setting
@@ -54,9 +60,10 @@ func decimalValue(x float64) settings.Value {
 
 // topologySettings lists the number of nodes, the topology, and the parameters and the file of the topology.
 func (s *Scenario) topologySettings(values Combination, spec topology.Spec) []Setting {
+	kind, _ := listedTopology(values[topologyKey])
 	all := []Setting{
 		s.setting("num_nodes", decimalValue(float64(spec.N))),
-		s.setting("topology", values["topology"]),
+		s.setting(topologyKey, kind),
 	}
 	for _, name := range slices.Sorted(maps.Keys(spec.Values)) {
 		v, given := values[topologyParamName(name)]

@@ -27,6 +27,12 @@ func (w *Sweep) PageSettings() url.Values {
 		return settings
 	}
 
+	if swept.Name == topologyKey {
+		settings.Set("topology", swept.Values[0].Text)
+		settings.Set("right.topology", swept.Values[1].Text)
+		return settings
+	}
+
 	splitSides(settings, swept)
 	if swept.Name == "membership" { // each side drops the parameters of the other side's membership
 		left, right := swept.Values[0].Text, swept.Values[1].Text

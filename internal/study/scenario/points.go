@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -14,6 +15,18 @@ type Point struct {
 	Settings []Setting // everything that is set, including the defaults
 	Setup    *Setup    // makes the runs of the point
 	Edges    float64   // the number of edges of the graph; an estimate for a random graph
+}
+
+// TopologyText returns the arguments TOPOLOGY [PARAM] of the point, with the default parameter too, as in "random 3".
+func (p Point) TopologyText() string {
+	var words []string
+	for _, s := range p.Settings {
+		isArgument := s.Owner == "topology" && !s.IsTopologyFlag()
+		if s.Name == topologyKey || isArgument {
+			words = append(words, s.Value.Shown())
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // Aggregates reports whether the protocol computes a mean or a median.

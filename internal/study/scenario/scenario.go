@@ -78,7 +78,7 @@ func (s *Scenario) complete() error {
 	}
 
 	s.protocol = s.Text("protocol")
-	s.Topology = JoinTopologyName(s.Topology)
+	s.Topology = NormalizeTopology(s.Topology)
 	if err := s.readNetwork(); err != nil {
 		return err
 	}

@@ -159,7 +159,7 @@ func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 // Spec returns the topology, for a command that needs no other settings. It reads no graph file. It fills in the
 // defaults of the topology's parameters only if the command has the flag --num-nodes.
 func (s *Scenario) Spec() (topology.Spec, error) {
-	s.Topology = JoinTopologyName(s.Topology)
+	s.Topology = NormalizeTopology(s.Topology)
 	if err := s.readNetwork(); err != nil {
 		return topology.Spec{}, err
 	}

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -36,11 +35,13 @@ func topologyParamDomain(p topology.Param) settings.Domain {
 	return settings.DomainOf(settings.Share) // the other parameters are probabilities
 }
 
+const topologyPrefix = "topology_"
+
 // topologyParamName returns the name that a parameter of a topology has in results. The name gets a prefix if a
 // protocol has a parameter of the same name.
 func topologyParamName(name string) string {
 	if catalog.ProtocolsWith(name) != nil {
-		return "topology_" + name
+		return topologyPrefix + name
 	}
 	return name
 }
@@ -51,20 +52,8 @@ func spellTopology(name string) string {
 	return cmp.Or(kind.Name, name)
 }
 
-// JoinTopologyName joins the first two arguments if together they name a topology, such as power law.
-func JoinTopologyName(args []string) []string {
-	if len(args) < 2 || !strings.ContainsFunc(args[1], unicode.IsLetter) {
-		return args
-	}
-	name := args[0] + "-" + args[1]
-	if _, err := topology.Lookup(name); err != nil {
-		return args
-	}
-	return append([]string{name}, args[2:]...)
-}
-
-// topologyAxes returns the axis of the kinds of topologies and, if it is given, the axis of the positional parameter.
-// The default kind is random, as in start-network. With --synchronous it is full, as in the papers.
+// topologyAxes returns the axis of the topologies. If a single topology has its positional parameter, that gets an axis
+// too. The default kind is random, as in start-network. With --synchronous it is full, as in the papers.
 func (s *Scenario) topologyAxes() ([]Axis, error) {
 	name := topology.Random
 	if s.IsSynchronous() {
@@ -73,34 +62,37 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 	if len(s.Topology) > 0 {
 		name = s.Topology[0]
 	}
+	if isTopologyList(s.Topology) {
+		list, err := s.topologyListAxis(name)
+		return []Axis{list}, s.explainMisplaced(err)
+	}
+
 	if name == "" {
 		_, err := topology.Lookup(name) // returns the error for an empty name
 		return nil, problem.AsUsage(err)
 	}
 
-	kinds, err := NewAxis("topology", name, settings.Names("a topology", spellTopology))
+	kinds, err := newTopologyAxis(name, spellTopology)
 	if err != nil {
-		return nil, problem.Usagef("TOPOLOGY: %v", err).
-			WithHint("give one topology, like random, or a comma-separated list, like line,full")
+		return nil, err
 	}
-	for _, v := range kinds.Values {
-		if _, err := topology.Lookup(v.Text); err != nil {
-			return nil, s.explainMisplaced(problem.AsUsage(err))
-		}
+	kind, err := topology.Lookup(name)
+	if err != nil || len(s.Topology) < 2 {
+		return []Axis{kinds}, s.explainMisplaced(problem.AsUsage(err))
 	}
 
-	if len(s.Topology) < 2 {
-		return []Axis{kinds}, nil
-	}
-	if kinds.Swept() {
-		err := problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
-			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
-		return nil, s.explainMisplaced(err)
-	}
-
-	kind, _ := topology.Lookup(kinds.Values[0].Text) // the only kind, which is checked above
 	argument, err := argumentAxis(kind, s.Topology)
 	return []Axis{kinds, argument}, s.explainMisplaced(err)
+}
+
+// newTopologyAxis returns the axis for a comma-separated list. spell gives each value its standard spelling.
+func newTopologyAxis(list string, spell func(string) string) (Axis, error) {
+	axis, err := NewAxis(topologyKey, list, settings.Names("a topology", spell))
+	if err != nil {
+		return axis, problem.Usagef("TOPOLOGY: %v", err).
+			WithHint("give one topology, like random, or a comma-separated list, like line,full or 'random 4,tree 3'")
+	}
+	return axis, nil
 }
 
 // topologyError turns an error about a topology into a usage error; nil stays nil. If args is empty, the hint also says
@@ -118,6 +110,9 @@ func topologyError(err error, args []string) error {
 // to compare. It returns nil for nil.
 func (s *Scenario) explainMisplaced(err error) error {
 	args := s.Topology
+	if isTopologyList(args) {
+		args = strings.Fields(args[0]) // NormalizeTopology has joined the arguments
+	}
 	if err == nil || len(args) == 0 {
 		return err
 	}
@@ -148,10 +143,12 @@ func (s *Scenario) explainMisplaced(err error) error {
 
 // areTopologies reports whether each name is that of a topology.
 func areTopologies(names []string) bool {
-	return !slices.ContainsFunc(names, func(name string) bool {
-		_, err := topology.Lookup(name)
-		return err != nil
-	})
+	return !slices.ContainsFunc(names, func(name string) bool { return !isTopology(name) })
+}
+
+func isTopology(name string) bool {
+	_, err := topology.Lookup(name)
+	return err == nil
 }
 
 // argumentAxis returns the axis of the positional parameter of a topology. args is TOPOLOGY PARAM.
@@ -206,7 +203,8 @@ func (s *Scenario) GraphOptions() topology.FileOptions {
 
 // specOf returns the topology for a combination of values. It leaves out the checks that depend on the number of nodes.
 func (s *Scenario) specOf(values Combination) (topology.Spec, error) {
-	kind, _ := topology.Lookup(values["topology"].Text) // topologyAxes has checked it
+	name, listedParam := listedTopology(values[topologyKey])
+	kind, _ := topology.Lookup(name.Text) // topologyAxes has checked it
 	spec := topology.Spec{
 		Kind:   kind.Name,
 		N:      values["num_nodes"].Int(),
@@ -221,7 +219,11 @@ func (s *Scenario) specOf(values Combination) (topology.Spec, error) {
 	}
 
 	for _, param := range kind.Params {
-		if v := values[topologyParamName(param.Name)]; v.Numeric() {
+		v := values[topologyParamName(param.Name)]
+		if param.Positional() && listedParam.Numeric() {
+			v = listedParam
+		}
+		if v.Numeric() {
 			spec.Values[param.Name] = v.Number
 		}
 	}
