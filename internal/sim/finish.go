@@ -29,7 +29,7 @@ func partOf(m Metric) part {
 	switch {
 	case m.IsRate():
 		return (*simulation).setCounts
-	case m.scope == nil:
+	case m.isOfPlugin():
 		return (*simulation).setMeasurements
 	case m.isOfGraph():
 		return (*simulation).setGraphMetrics

@@ -18,7 +18,10 @@ type Metric struct {
 
 // Metrics returns all metrics, except the statistics that follow from the values of nodes. The metrics of how messages
 // spread are computed by package spread.
-func Metrics() []Metric { return append(slices.Clip(metrics[:]), pluginMetrics()...) }
+func Metrics() []Metric {
+	own := slices.DeleteFunc(slices.Clone(metrics[:]), func(m Metric) bool { return IsUsersMetric(m.Name) })
+	return append(own, pluginMetrics()...)
+}
 
 // LookupMetric returns the metric with exactly this name, which may be a statistic such as estimate_min.
 func LookupMetric(name string) (Metric, bool) {
@@ -31,7 +34,7 @@ func LookupMetric(name string) (Metric, bool) {
 // listedMetric returns the element of Metrics with this name.
 func listedMetric(name string) (Metric, bool) {
 	hasName := func(m Metric) bool { return m.Name == name }
-	if i := slices.IndexFunc(metrics[:], hasName); i >= 0 {
+	if i := slices.IndexFunc(metrics[:], hasName); i >= 0 && !IsUsersMetric(name) {
 		return metrics[i], true
 	}
 
@@ -41,8 +44,6 @@ func listedMetric(name string) (Metric, bool) {
 	}
 	return Metric{}, false
 }
-
-var testError, _ = listedMetric("test_error")
 
 // The values of Metric.Source.
 const (

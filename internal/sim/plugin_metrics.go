@@ -14,6 +14,10 @@ import (
 func pluginMetrics() (all []Metric) {
 	add := func(owner, source string, declared []gossip.Metric) {
 		for _, m := range declared {
+			if isReplaced(owner, m.Name) {
+				continue
+			}
+
 			summary := "the mean over the live nodes at the end of the run"
 			if m.Ratio[0] != "" {
 				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
@@ -37,11 +41,21 @@ func pluginMetrics() (all []Metric) {
 	return all
 }
 
+// IsUsersMetric reports whether a user's protocol declares a metric. In that program, the name then means the user's
+// metric, even if a later release has given it to a built-in one.
+func IsUsersMetric(name string) bool { return catalog.AddedProtocolWithMetric(name) != "" }
+
+// isReplaced reports whether a user's protocol has taken the name of a metric of another protocol or a membership.
+func isReplaced(owner, metric string) bool {
+	user := catalog.AddedProtocolWithMetric(metric)
+	return user != "" && user != owner
+}
+
 // Owner returns the protocol or the membership that defines the metric, such as "protocol plumtree". It returns
 // "" for the metrics that the simulator defines.
 func (m Metric) Owner() string {
 	for _, info := range catalog.Protocols() {
-		if m.IsAmong(info.Metrics) {
+		if m.IsAmong(info.Metrics) && !isReplaced(info.Name, m.Name) {
 			return "protocol " + info.Name
 		}
 	}
@@ -88,14 +102,23 @@ func (r *Result) SetMeasurements(q Request, nodes iter.Seq2[int, map[string]floa
 	for _, m := range ratioMetrics() {
 		dividend, divisor := m.Ratio[0], m.Ratio[1]
 		if counts[dividend] > 0 && sums[divisor] != 0 {
-			r.Set(m.Name, sums[dividend]/sums[divisor])
+			r.SetByName(m.Name, sums[dividend]/sums[divisor])
 		}
 	}
 
 	for name, column := range requested {
 		if column != nil {
-			r.SetNodeValue(q, name, column.All)
+			r.setNodeValue(q, name, column.All)
 		}
+	}
+}
+
+// SetByName sets the metric that Values yields under a name. Unlike Set, it prefers a user's metric to a built-in one.
+func (r *Result) SetByName(name string, value float64) {
+	if IsUsersMetric(name) && !math.IsNaN(value) && !math.IsInf(value, 0) {
+		r.setOther(name, value)
+	} else {
+		r.Set(name, value)
 	}
 }
 

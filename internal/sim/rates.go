@@ -21,11 +21,16 @@ var totalsPerNode = []string{"traffic", "sent_bytes"}
 var meanRates = []string{"member_load", "member_bytes", "member_bandwidth"}
 
 // IsRate reports whether the curve of the metric is a rate. Such a curve should be read with Curve.Mean.
-func (m Metric) IsRate() bool { return m.IsTotal() || slices.Contains(meanRates, m.Name) }
+func (m Metric) IsRate() bool { return m.IsTotal() || m.isBuiltInAmong(meanRates) }
 
 // IsTotal reports whether the curve of the metric has the metric's unit per second, or per round.
 func (m Metric) IsTotal() bool {
-	return slices.Contains(totalsOfTraffic, m.Name) || slices.Contains(totalsPerNode, m.Name)
+	return m.isBuiltInAmong(totalsOfTraffic) || m.isBuiltInAmong(totalsPerNode)
+}
+
+// isBuiltInAmong reports whether the metric has one of these names, and is not a user's metric of the same name.
+func (m Metric) isBuiltInAmong(names []string) bool {
+	return !m.isOfPlugin() && slices.Contains(names, m.Name)
 }
 
 // countOf returns the count since the start on which a rate is based, and the divisor that turns its increase during

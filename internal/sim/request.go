@@ -54,7 +54,7 @@ func (m Metric) HasRows(per Per) bool {
 	case PerNode:
 		return m.IsNodeValue()
 	case PerMessage:
-		return slices.Contains(messageMetrics, m.Name) || slices.Contains(deliveryValues, m.Base())
+		return m.isBuiltInAmong(messageMetrics) || slices.Contains(deliveryValues, m.Base())
 	}
 	return true
 }
@@ -67,7 +67,7 @@ var messageMetrics = []string{
 
 // changesOverTime reports whether the metric describes a moment of a run, or is a rate.
 func (m Metric) changesOverTime() bool {
-	if m.IsRate() || m.scope == nil { // protocols and memberships measure the current state of a node
+	if m.IsRate() || m.isOfPlugin() { // protocols and memberships measure the current state of a node
 		return true
 	}
 
@@ -78,6 +78,9 @@ func (m Metric) changesOverTime() bool {
 	isSpreadOfTraffic := slices.Contains([]string{"max_load", "load", "sent_bytes", "traffic"}, m.Base())
 	return !isDuration && !isOfFixedTime && !isSpreadOfTraffic
 }
+
+// isOfPlugin reports whether a protocol or a membership defines the metric, or the value of which it is a statistic.
+func (m Metric) isOfPlugin() bool { return m.scope == nil }
 
 // isOfGraph reports whether the metric describes the graph that the live nodes and their peers form.
 func (m Metric) isOfGraph() bool { return m.scope == ofGraph || m.scope == ofOverlay }

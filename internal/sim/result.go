@@ -38,7 +38,7 @@ type Result struct {
 // t_100.
 func (r *Result) Value(name string) (float64, bool) {
 	for i := range metrics {
-		if metrics[i].Name == name {
+		if metrics[i].Name == name && !IsUsersMetric(name) {
 			return r.values[i], r.measured[i]
 		}
 	}
@@ -56,7 +56,7 @@ func (r *Result) valueOrNaN(name string) float64 {
 // Values iterates over the metrics that the run has.
 func (r *Result) Values(yield func(Metric, float64) bool) {
 	for i, m := range metrics {
-		if r.measured[i] && !yield(m, r.values[i]) {
+		if r.measured[i] && !IsUsersMetric(m.Name) && !yield(m, r.values[i]) {
 			return
 		}
 	}

@@ -43,18 +43,23 @@ var deliveryValues = []string{"t", "hop"}
 
 // IsNodeValue reports whether each node has a value of the metric. The metric is then their mean.
 func (m Metric) IsNodeValue() bool {
-	isOfPlugin := m.scope == nil && m.Base() == m.Name
-	return isOfPlugin || slices.Contains(nodeValues, m.Name)
+	if m.isOfPlugin() {
+		return m.Base() == m.Name
+	}
+	return slices.Contains(nodeValues, m.Name)
 }
 
 // SetNodeValue sets what a request needs of a value of nodes. nodes yields the ID and the value of each node that has
 // one, ascending by ID. It is not called if the request needs nothing. A metric that the result has already keeps its
 // value.
 func (r *Result) SetNodeValue(q Request, name string, nodes iter.Seq2[int, float64]) {
-	if !q.HasValue(name) {
-		return
+	if q.HasValue(name) && !IsUsersMetric(name) {
+		r.setNodeValue(q, name, nodes)
 	}
+}
 
+// setNodeValue is SetNodeValue for a value that the request needs. The value may be that of a user's protocol.
+func (r *Result) setNodeValue(q Request, name string, nodes iter.Seq2[int, float64]) {
 	var values []float64
 	keepsRows := q.Per == PerNode && q.Has(name)
 	for id, value := range nodes {
@@ -66,7 +71,7 @@ func (r *Result) SetNodeValue(q Request, name string, nodes iter.Seq2[int, float
 
 	for _, m := range q.Metrics {
 		if _, isSet := r.Value(m.Name); m.Base() == name && !isSet {
-			r.Set(m.Name, m.statistic().of(values, len(values)))
+			r.SetByName(m.Name, m.statistic().of(values, len(values)))
 		}
 	}
 }

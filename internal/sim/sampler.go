@@ -31,6 +31,7 @@ func (p *sampler) prepare(s *simulation) {
 	*p = sampler{sim: s, next: never}
 
 	metrics := cfg.Request.RowMetrics(PerTime)
+	testError, _ := LookupMetric("test_error")
 	if s.learning.on && !slices.Contains(metrics, testError) { // the results of learning always have this curve
 		p.isSparse = len(metrics) == 0
 		metrics = append(metrics, testError)

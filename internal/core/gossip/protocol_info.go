@@ -50,3 +50,8 @@ func (info ProtocolInfo) AllParams() []param.Param {
 func (info ProtocolInfo) HasParam(name string) bool {
 	return param.Has(info.Params, name) || (info.SpreadsMessages() && name == lingerParam().Name)
 }
+
+// HasMetric reports whether the protocol declares a metric with this full name.
+func (info ProtocolInfo) HasMetric(name string) bool {
+	return slices.ContainsFunc(info.Metrics, func(m Metric) bool { return m.Name == name })
+}

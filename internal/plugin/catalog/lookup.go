@@ -80,6 +80,16 @@ func ProtocolsWith(paramName string) (names []string) {
 	return names
 }
 
+// AddedProtocolWithMetric returns the name of the user's protocol that declares a metric, or "" if there is none.
+func AddedProtocolWithMetric(metric string) string {
+	for i := range protocols {
+		if protocols[i].IsAdded && protocols[i].HasMetric(metric) {
+			return protocols[i].Name
+		}
+	}
+	return ""
+}
+
 // MembershipsWithTokens returns the names of the memberships whose nodes have tokens on a ring.
 func MembershipsWithTokens() (names []string) {
 	for _, info := range Memberships() {

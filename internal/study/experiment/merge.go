@@ -175,7 +175,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			if _, isKnown := sim.LookupMetric(name); !isKnown {
 				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)
 			}
-			run.Set(name, value)
+			run.SetByName(name, value)
 		}
 		made[r.Index] = run
 	}
