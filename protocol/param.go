@@ -9,7 +9,7 @@ import (
 // Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset sets
 // it too, if the preset has a value for a parameter of this name. Only Name and Default are required.
 type Param struct {
-	Name string // must differ from the settings of gossip simulate, such as loss or size
+	Name string // may be the name of a flag of gossip too, but not linger
 
 	// Default is the default value. It also determines the type of the parameter: int, float64, time.Duration, bool,
 	// or a string that is one of the Choices.

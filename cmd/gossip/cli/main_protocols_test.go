@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"gossip/internal/plugin/protocol/gossipsub"
 	"gossip/protocol"
@@ -35,6 +36,10 @@ func labProtocols() []protocol.Protocol {
 	if filepath.Base(os.Args[0]) != "lab" {
 		return nil
 	}
+	if names := os.Getenv("LAB_NAMESAKES"); names != "" {
+		return namesakeProtocols(strings.Fields(names))
+	}
+
 	copied := gossipsub.Protocol
 	copied.Name = cmp.Or(os.Getenv("LAB_NAME"), "mysub")
 	early := cmp.Or(os.Getenv("LAB_PARAM"), "early")

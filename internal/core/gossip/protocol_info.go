@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"slices"
+	"strings"
 
 	"gossip/internal/core/param"
 	"gossip/protocol"
@@ -44,6 +45,17 @@ func (info ProtocolInfo) AllParams() []param.Param {
 		return slices.Clone(info.Params)
 	}
 	return slices.Concat(info.Params, []param.Param{lingerParam()})
+}
+
+// DeclaredName returns the name with which the protocol declares a parameter, or else the given name. The two can
+// differ, because the flag --param replaces hyphens with underscores.
+func (info ProtocolInfo) DeclaredName(given string) string {
+	isMeant := func(p param.Param) bool { return strings.ReplaceAll(p.Name, "-", "_") == given }
+	i := slices.IndexFunc(info.Params, isMeant)
+	if i < 0 || info.HasParam(given) {
+		return given
+	}
+	return info.Params[i].Name
 }
 
 // HasParam reports whether one of AllParams has the given name.

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -47,7 +48,7 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 		return nil, err
 	}
 
-	if err := checkParamNames(s); err != nil {
+	if err := cmp.Or(checkSharedNames(s), checkParamNames(s)); err != nil {
 		return nil, err
 	}
 	p, err := gossip.NewProtocol(s)
@@ -61,13 +62,12 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 }
 
 // FullParamName returns the full name of a parameter that a user has named. If the protocol has a parameter with that
-// name, the name is returned unchanged. A parameter of the membership has a full name, such as swim_interval, but may
-// also be given by its short name, such as interval, or by its name in a real system. An unknown name is returned
-// unchanged too.
+// name, that is the full name. A parameter of the membership has a full name, such as swim_interval, but may also be
+// given by its short name, such as interval, or by its name in a real system. An unknown name is returned unchanged.
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
-	if info.HasParam(paramName) {
-		return paramName
+	if declared := info.DeclaredName(paramName); info.HasParam(declared) {
+		return declared
 	}
 
 	if param.Has(membership.Params, paramName) {
@@ -98,6 +98,31 @@ func adviceForOtherMemberships(name string) string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// checkSharedNames refuses a user's protocol over a membership that has one of its parameters or metrics too. Such a
+// name begins with the name of the membership. The protocol still runs over all other memberships.
+func checkSharedNames(s gossip.Selection) error {
+	var shared []string
+	for _, p := range s.Membership.Params {
+		if name := s.Membership.FullName(p.Name); s.Protocol.HasParam(name) {
+			shared = append(shared, name)
+		}
+	}
+	for _, m := range s.Membership.Metrics {
+		if s.Protocol.HasMetric(m.Name) {
+			shared = append(shared, m.Name)
+		}
+	}
+
+	if shared == nil {
+		return nil
+	}
+	return &param.Error{
+		Text: fmt.Sprintf("protocol %s and membership %s both declare %s",
+			s.Protocol.Name, s.Membership.Name, text.And(shared)),
+		Advice: "choose another name in the protocol, or another membership",
+	}
 }
 
 // checkParamNames refuses a parameter that neither the protocol nor the membership has.

@@ -36,23 +36,25 @@ func (c Chart) WriteCSV(out io.Writer) error {
 	return w.Flush()
 }
 
-// columns returns the header. A key with the name of another column gets a prefix, as in the CSV of single runs.
+// columns returns the header. A key or an x axis with the name of another column gets a prefix, as in the CSV of single
+// runs. For example, "messages" is the name of a setting and of a metric.
 func (c Chart) columns() []string {
-	own := []string{"curve", "label", c.X.Name, c.Y.Name, "low", "high"}
+	const afterLabel = 2
+	columns := []string{"curve", "label", c.Y.Name, "low", "high"}
 	if c.Y.Names != nil {
-		own = append(own, "name")
+		columns = append(columns, "name")
 	}
 	if c.hasCutShort() {
-		own = append(own, "cut_short")
+		columns = append(columns, "cut_short")
 	}
 
-	keys := mapped(c.Keys, func(key string) string {
-		if slices.Contains(own, key) {
-			return "param_" + key
+	for _, name := range slices.Backward(append(slices.Clip(c.Keys), c.X.Name)) {
+		for name != "" && slices.Contains(columns, name) {
+			name = "param_" + name
 		}
-		return key
-	})
-	return slices.Insert(own, 2, keys...) // after "curve" and "label"
+		columns = slices.Insert(columns, afterLabel, name)
+	}
+	return columns
 }
 
 // drawnSeries returns the series of the chart, or those of all its panels if it has panels.

@@ -143,7 +143,7 @@ func (r *Report) timeAxis(label string) render.Axis {
 func (r *Report) curveKeys(x string) (names []string) {
 	for _, axis := range r.design.Swept {
 		if axis.Name != x {
-			names = append(names, axis.Name)
+			names = append(names, r.design.Scenario.ColumnName(axis.Name))
 		}
 	}
 	return names
@@ -152,10 +152,15 @@ func (r *Report) curveKeys(x string) (names []string) {
 // newCurve returns the curve to which a point belongs, without values.
 func (r *Report) newCurve(f Figure, p Summary) render.Series {
 	curve := render.Series{Name: f.legendName(curveName(r.design, p.Values, f.x))}
-	for _, name := range r.curveKeys(f.x) {
-		key := p.Values[name].Text
-		if p.Values[name].Numeric() { // write the number in the same unit as on an axis
-			key = settings.Decimal.Format(p.Values[name].Number)
+	for _, axis := range r.design.Swept {
+		if axis.Name == f.x {
+			continue
+		}
+
+		v := p.Values[axis.Name]
+		key := v.Text
+		if v.Numeric() { // write the number in the same unit as on an axis
+			key = settings.Decimal.Format(v.Number)
 		}
 		curve.Keys = append(curve.Keys, key)
 	}

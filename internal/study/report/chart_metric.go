@@ -27,9 +27,6 @@ func (r *Report) metricChart(f Figure) render.Chart {
 		Series:   r.metricCurves(f),
 	}
 	c.Y.Bytes = m.Unit == "bytes"
-	if x == m.Name { // "messages" is the name of a setting and of a metric
-		c.X.Name = "param_" + x
-	}
 
 	var xs, ys []float64
 	for _, s := range c.Series {
@@ -73,7 +70,7 @@ func (r *Report) metricCurves(f Figure) (curves []render.Series) {
 func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
 	s := r.design.Scenario
 	first := swept.Values[0]
-	axis := newAxis(swept.Name, s.Label(swept.Name), first.Kind == settings.Share)
+	axis := newAxis(s.ColumnName(swept.Name), s.Label(swept.Name), first.Kind == settings.Share)
 
 	var label func(settings.Value) string
 	switch first.Kind {

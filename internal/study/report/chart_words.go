@@ -178,7 +178,7 @@ func (r *Report) subtitleWith(faults []string) string {
 // except switches and --values.
 func (r *Report) belongsInSubtitle(s scenario.Setting) bool {
 	isBasic := s.Name == "num_nodes" || s.Name == "topology" || s.Name == "protocol" || s.Owner == "topology"
-	if isBasic || r.design.Scenario.Params.Has(s.Name) {
+	if isBasic || r.design.Scenario.IsGivenParam(s.Name) {
 		return true
 	}
 	flag := strings.ReplaceAll(s.Name, "_", "-")

@@ -43,6 +43,14 @@ func (r *Report) settingNames() []string {
 	return names
 }
 
+// columnNames returns the names that the settings with these keys have in CSV.
+func (r *Report) columnNames(keys []string) (names []string) {
+	for _, key := range keys {
+		names = append(names, r.design.Scenario.ColumnName(key))
+	}
+	return names
+}
+
 // settingTexts returns the cells of a point for the columns with these names. A setting that the point lacks is empty.
 func (r *Report) settingTexts(p Summary, names []string) []string {
 	cells := make([]string, len(names))
@@ -61,7 +69,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 	metrics := r.metrics()
 	compared := r.comparedMetrics()
 
-	head := append(slices.Clone(settings), "runs", "runs_planned")
+	head := append(r.columnNames(settings), "runs", "runs_planned")
 	for _, m := range metrics {
 		for _, suffix := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
 			head = append(head, m.Name+suffix)
@@ -73,7 +81,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 	for _, m := range compared {
 		head = append(head, m.Name+"_diff_mean", m.Name+"_diff_ci95", m.Name+"_diff_significant", m.Name+"_diff_runs")
 	}
-	w.Write(head)
+	w.Write(scenario.DistinctColumns(head, settings))
 
 	for _, p := range r.Points {
 		row := append(r.settingTexts(p, settings), strconv.Itoa(len(p.Runs)), strconv.Itoa(r.design.Runs))
@@ -97,7 +105,7 @@ func (r *Report) writeRuns(w *textfile.CSVWriter) {
 	compared := r.comparedMetrics()
 
 	var head []string
-	for _, name := range settings {
+	for _, name := range r.columnNames(settings) {
 		if slices.Contains(scenario.MetricNames(sim.Metrics()), name) {
 			name = "param_" + name
 		}
@@ -110,7 +118,7 @@ func (r *Report) writeRuns(w *textfile.CSVWriter) {
 	for _, m := range compared {
 		head = append(head, m.Name+"_diff")
 	}
-	w.Write(head)
+	w.Write(scenario.DistinctColumns(head, settings))
 
 	for _, p := range r.Points {
 		cells := r.settingTexts(p, settings)

@@ -104,7 +104,7 @@ func (r *Report) messageMetrics() []string {
 	d := r.design
 	s := d.Scenario
 	isTyped := func(name string) bool { return s.IsGiven(name) && !s.Preset.HasSet(name) }
-	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.Params.Has(set.Name) }
+	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.IsGivenParam(set.Name) }
 	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
 		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
 

@@ -149,7 +149,8 @@ func (r *Report) valuesOf(name string) (values []string) {
 func (r *Report) isFromPreset(ownerName string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
 	presetChoosesOwner := preset.Flag(s.Owner) == ownerName // s.Owner, such as "protocol", is also the name of a flag
-	isSet := (presetChoosesOwner && preset.HasParam(s.Name)) || preset.SetsParamOf(ownerName, s.Name)
+	name := scenario.ParamName(s.Name)
+	isSet := (presetChoosesOwner && preset.HasParam(name)) || preset.SetsParamOf(ownerName, name)
 	return isSet && !r.isGivenForSome(ownerName, s)
 }
 
@@ -159,7 +160,7 @@ func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
 	lacksParam := func(p scenario.Point) bool {
 		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
 	}
-	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) && r.design.AnyPoint(lacksParam)
+	return s.Owner == "protocol" && r.design.Scenario.IsGivenParam(s.Name) && r.design.AnyPoint(lacksParam)
 }
 
 // paramsOfSweptOwners lists the parameters that only some points have, because their protocol, membership or topology

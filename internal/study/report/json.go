@@ -74,7 +74,7 @@ func (r *Report) Result() Result {
 
 	for _, axis := range r.design.Swept {
 		if v, isFixed := r.design.Baseline[axis.Name]; isFixed {
-			result.Baseline.Add(axis.Name, v)
+			result.Baseline.Add(s.ColumnName(axis.Name), v)
 		}
 	}
 	metrics := r.metrics()
@@ -112,7 +112,7 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 		Flaps: p.Flaps(),
 	}
 	for _, setting := range p.Settings {
-		result.Params.Add(setting.Name, setting.Value)
+		result.Params.Add(r.design.Scenario.ColumnName(setting.Name), setting.Value)
 	}
 	if len(r.design.Scenario.FaultAxes) > 0 {
 		result.Faults = p.Faults()

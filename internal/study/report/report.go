@@ -103,4 +103,4 @@ func (r *Report) sweptTexts(p Summary) (cells []string) {
 }
 
 // nameOf returns the name under which the user has given a setting.
-func (r *Report) nameOf(setting string) string { return r.design.Scenario.AsTyped(setting) }
+func (r *Report) nameOf(setting string) string { return r.design.Scenario.ShownName(setting) }

@@ -13,7 +13,7 @@ import (
 
 // Axis is a setting and its values. It has at least one value.
 type Axis struct {
-	Name   string
+	Name   string // the key of the setting; see Scenario.ColumnName
 	Values []settings.Value
 
 	// same reports whether two texts are spellings of one value of the setting. It may be nil.
@@ -50,7 +50,7 @@ func (a Axis) Listed() string {
 	return strings.Join(words, ", ")
 }
 
-// Combination maps the name of each axis to one of its values. Each point of a sweep has its own combination.
+// Combination maps the key of each axis to one of its values. Each point of a sweep has its own combination.
 type Combination map[string]settings.Value
 
 // Combinations returns all combinations of the values of the axes. The first axis changes slowest.
@@ -88,6 +88,7 @@ func (s *Scenario) axes() ([]Axis, error) {
 	}
 
 	s.completeProtocol()
+	s.findUserParams()
 	protocols, err := s.protocolAxis()
 	if err != nil {
 		return nil, err

@@ -75,15 +75,22 @@ func (w *Sweep) splitBaseline(list string) (items []string) {
 	return items
 }
 
-// sweptAxis finds a swept setting by its name in results, its name as the user typed it, or its short flag.
+// sweptAxis finds a swept setting by its key, its name as the user typed it, or its short flag. A user's parameter is
+// also found by its plain name, unless a swept setting of gossip has that name.
 func (w *Sweep) sweptAxis(name string) (Axis, bool) {
 	name = strings.TrimSpace(name)
-	for _, axis := range w.Swept {
-		if text.SameName(name, axis.Name) || text.SameName(name, w.Scenario.AsTyped(axis.Name)) {
-			return axis, true
-		}
-		if f := w.Scenario.flagOf(axis.Name); f != nil && f.Short != "" && f.Short == name {
-			return axis, true
+	isSetting := func(axis Axis) bool {
+		return text.SameName(name, axis.Name) || text.SameName(name, w.Scenario.AsTyped(axis.Name))
+	}
+	isParam := func(axis Axis) bool { return text.SameName(name, ParamName(axis.Name)) }
+	hasShortFlag := func(axis Axis) bool {
+		f := w.Scenario.flagOf(axis.Name)
+		return f != nil && f.Short != "" && f.Short == name
+	}
+
+	for _, matches := range []func(Axis) bool{isSetting, isParam, hasShortFlag} {
+		if i := slices.IndexFunc(w.Swept, matches); i >= 0 {
+			return w.Swept[i], true
 		}
 	}
 	return Axis{}, false
@@ -130,7 +137,11 @@ func (w *Sweep) clearBaselineHint() string {
 func (w *Sweep) baselineExamples() string {
 	var examples []string
 	for _, axis := range w.Swept {
-		example := w.Scenario.AsTyped(axis.Name) + "=" + axis.Values[0].Shown()
+		name := axis.Name
+		if !w.Sweeps(ParamName(name)) {
+			name = ParamName(name)
+		}
+		example := w.Scenario.AsTyped(name) + "=" + axis.Values[0].Shown()
 		examples = append(examples, text.ShellWord(example))
 	}
 	return text.Or(examples)

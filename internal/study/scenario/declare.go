@@ -8,12 +8,12 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
-	"gossip/internal/sim"
 	"gossip/protocol"
 )
 
-// DeclareProtocol turns a user's protocol into a row of the catalog, as declare.Added does. It also refuses the verbs,
-// parameter names and metric names that gossip uses for something else.
+// DeclareProtocol turns a user's protocol into a row of the catalog, as declare.Added does. It also refuses the verbs
+// of clients, and the metrics of the user's other protocols. It accepts the names of gossip's own settings and metrics,
+// because a protocol must keep working when a later release takes one of its names.
 func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	row, err := declare.Added(p)
 	if err != nil {
@@ -26,37 +26,13 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 		}
 	}
 
-	// A parameter may have the name of a setting only if a protocol in the catalog already has such a parameter.
-	taken := settingNames()
-	for _, param := range row.Params {
-		if slices.Contains(taken, param.Name) && catalog.ProtocolsWith(param.Name) == nil {
-			return row, fmt.Errorf("protocol %q: parameter %q: a setting of gossip has this name; choose another",
-				p.Name, param.Name)
-		}
-	}
-
-	for _, m := range sim.Metrics() {
+	for _, m := range row.Metrics {
 		// The catalog may already contain p, so a metric that p itself owns is no conflict.
-		if m.IsAmong(row.Metrics) && m.Owner() != "protocol "+p.Name {
-			return row, fmt.Errorf("protocol %q: there is already a metric %s; choose another name", p.Name, m.Name)
+		owner := catalog.AddedProtocolWithMetric(m.Name)
+		if owner != "" && owner != p.Name {
+			return row, fmt.Errorf("protocol %q: protocol %s already has a metric %s; choose another name",
+				p.Name, owner, m.Name)
 		}
 	}
 	return row, nil
-}
-
-// settingNames returns the names of all settings that a Point can have, except the parameters of its protocol and of
-// its topology.
-func settingNames() []string {
-	names := []string{"module", "topology", "path", "faults", "writes"}
-	for _, f := range Simulation().All {
-		if !isTopologyFlag(f.Name) {
-			names = append(names, f.Key())
-		}
-	}
-	for _, m := range catalog.Memberships() {
-		for _, p := range m.FullParams() {
-			names = append(names, p.Name)
-		}
-	}
-	return names
 }

@@ -131,7 +131,8 @@ var consulPattern = lazyre.New(`(?m)^(\s*|\s*\{.*)"?(gossip_[lw]an|datacenter|da
 
 // refuseConsul returns an error if the file is a configuration of Consul, and nil otherwise.
 func (f *scenarioFile) refuseConsul() error {
-	if !consulPattern().MatchString(f.text) {
+	outsideParams, _, _ := strings.Cut(f.text, "["+paramsKey+"]") // a user's parameter may have any name
+	if !consulPattern().MatchString(outsideParams) {
 		return nil
 	}
 	return problem.Usagef("%s is a configuration of Consul, not a scenario", f.path).

@@ -15,7 +15,7 @@ import (
 
 // Setting is a setting and its value.
 type Setting struct {
-	Name  string
+	Name  string // the key of the setting; see Scenario.ColumnName
 	Value settings.Value
 	Owner string // "topology", "protocol" or "membership" if the setting is a parameter of one; else ""
 
@@ -89,7 +89,8 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 	firstOfMembership := len(protocol.Info().AllParams())
 
 	for _, used := range protocol.Settings() {
-		given, isGiven := values[used.Name]
+		key := s.paramKey(used.Name)
+		given, isGiven := values[key]
 		if used.Name == "linger" && !isGiven {
 			continue // all protocols have linger, so it would fill a column of every table
 		}
@@ -100,7 +101,7 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 			owner = "membership"
 		}
 		all = append(all, Setting{
-			Name:    used.Name,
+			Name:    key,
 			Value:   paramValue(declared[i], used.Value, given),
 			Owner:   owner,
 			IsMinor: !s.Params.Has(used.Name) && !s.ShowsAll,

@@ -47,7 +47,7 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 func (s *Scenario) ownParams(values Combination, info gossip.ProtocolInfo, membership string) map[string]string {
 	params := make(map[string]string)
 	for _, given := range s.Params {
-		params[given.Name] = values[given.Name].Text
+		params[given.Name] = values[s.paramKey(given.Name)].Text
 	}
 
 	// Drop the parameters that only other protocols of the sweep have, and then those of other memberships.
@@ -238,7 +238,7 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 		if declared[i].Unit == "percent" { // the values are parsed as whole numbers, so 10% must become 10
 			given.Value = strings.ReplaceAll(given.Value, "%", "")
 		}
-		axis, err := NewAxis(given.Name, given.Value, settings.ParamDomain(declared[i]))
+		axis, err := NewAxis(s.paramKey(given.Name), given.Value, settings.ParamDomain(declared[i]))
 		if err != nil {
 			name := s.AsTyped(given.Name)
 			return nil, problem.Usagef("--param %s: %v", name, err).

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/topology"
 )
@@ -73,7 +74,7 @@ func (w *Sweep) groupByName(texts []string, axesOf func(name string) []string) (
 // rankOf returns the rank of a group: the index of its first swept axis. The topology ranks before all axes, and a
 // group without a swept axis ranks after them. axisNames are the axes that have their values from the group.
 func (w *Sweep) rankOf(name string, axisNames []string) int {
-	if name == topologyKey {
+	if name == topologyKey && axisNames == nil { // a user's parameter of that name has an axis
 		return -1
 	}
 	for i, axis := range w.axes {
@@ -109,7 +110,7 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 		return nil // the topology always comes first, whatever its axes are
 	case "param":
 		for _, param := range s.Params {
-			names = append(names, param.Name)
+			names = append(names, s.paramKey(param.Name))
 		}
 	case "fault":
 		for _, axis := range s.FaultAxes {
@@ -122,14 +123,15 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 	return names
 }
 
-// axesOfParam returns the name of a parameter's axis, which is the parameter's full name. typed is the name as the user
-// typed it.
-func (w *Sweep) axesOfParam(typed string) []string {
-	isOtherParam := func(name string) bool {
-		isMeant := name == typed || strings.EqualFold(w.Scenario.AsTyped(name), typed)
-		return !isMeant
+// axesOfParam returns the key of a parameter's axis. typed is the name that --param has recorded.
+func (w *Sweep) axesOfParam(typed string) (keys []string) {
+	s := w.Scenario
+	for _, given := range s.Params {
+		if given.Name == typed || flags.ParamName(s.AsTyped(given.Name)) == typed {
+			keys = append(keys, s.paramKey(given.Name))
+		}
 	}
-	return slices.DeleteFunc(w.axesOfFlag("param"), isOtherParam)
+	return keys
 }
 
 // repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/internal/sim"
@@ -36,7 +37,9 @@ type Scenario struct {
 	FaultAxes []faultAxis // the lists and ranges in the faults
 	Data      DataInfo    // zero unless a protocol learns
 
-	protocol     string // the protocols, separated by commas; a membership may change the default
+	protocol     string        // the protocols, separated by commas; a membership may change the default
+	userParams   []param.Param // the parameters that users' protocols in the sweep declare
+	listedKeys   []string      // the keys of the settings of all points
 	graphOptions topology.FileOptions
 	graph        fileGraph
 	graphs       *Graphs // the cache of graphs, which other scenarios may share

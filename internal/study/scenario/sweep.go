@@ -197,6 +197,7 @@ func (w *Sweep) addPoint(p Point) error {
 		w.noteLearning(p)
 	}
 
+	w.Scenario.noteListedKeys(p)
 	w.Points = append(w.Points, p)
 	return nil
 }
@@ -223,7 +224,7 @@ func (w *Sweep) AnyPoint(holds func(Point) bool) bool {
 	return slices.ContainsFunc(w.Points, holds)
 }
 
-// Sweeps reports whether a setting has several values. name is the name that the setting has in the results.
+// Sweeps reports whether a setting has several values. name is the key of the setting; see Scenario.ColumnName.
 func (w *Sweep) Sweeps(name string) bool {
 	return slices.ContainsFunc(w.Swept, func(a Axis) bool { return a.Name == name })
 }

@@ -19,13 +19,13 @@ func (s *Scenario) Label(name string) string {
 	if f := s.flagOf(name); f != nil && f.Label != "" {
 		return f.Label
 	}
-	return text.Words(s.AsTyped(name))
+	return text.Words(s.ShownName(name))
 }
 
 // Heading returns the capitalized Label, for a column heading. A parameter keeps its case, because it can be a symbol,
 // such as k.
 func (s *Scenario) Heading(name string) string {
-	if s.Params.Has(name) {
+	if s.IsGivenParam(name) {
 		return s.Label(name)
 	}
 	return text.Capitalized(s.Label(name))
@@ -44,7 +44,7 @@ func (s *Scenario) SettingText(name string, v settings.Value) string {
 		return text.Count(v.Int(), "node")
 	case name == "topology", name == "protocol", name == "membership", name == "size":
 		return value
-	case s.Params.Has(name):
+	case s.IsGivenParam(name):
 		return s.Label(name) + " = " + value
 	default:
 		return s.Label(name) + " " + value
