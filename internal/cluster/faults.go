@@ -17,8 +17,8 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// Timeline lists the changes that the faults of a plan make to this network. Random nodes are drawn from the nodes
-// that are alive now.
+// Timeline lists the changes that the faults of a plan make to this network. Random nodes and hubs are drawn from
+// the nodes that are alive now.
 func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error) {
 	if err := n.record.CheckLies(plan); err != nil {
 		return nil, err
@@ -29,7 +29,8 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	// changes are cut off at the end of this function.
 	lastID := n.record.Nodes[len(n.record.Nodes)-1].ID
 	existing := n.existingFaults(plan, lastID)
-	line, err := slices.Concat(existing, plan).DrawingLive().Timeline(lastID, seed)
+	whole := slices.Concat(existing, plan).DrawingLive().WithDegrees(n.record.Degree)
+	line, err := whole.Timeline(lastID, seed)
 	if err != nil {
 		return nil, err
 	}

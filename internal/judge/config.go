@@ -183,7 +183,8 @@ func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err erro
 	if err := c.Faults.Validate(c.Graph.Len()); err != nil {
 		return nil, 0, problem.AsUsage(err)
 	}
-	if line, err = c.Faults.Timeline(c.Graph.Len(), c.Spec.Seed); err != nil {
+	plan := c.Faults.WithDegrees(fault.DegreesIn(c.Graph))
+	if line, err = plan.Timeline(c.Graph.Len(), c.Spec.Seed); err != nil {
 		return nil, 0, problem.AsUsage(err)
 	}
 

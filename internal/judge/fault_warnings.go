@@ -30,6 +30,14 @@ func (h *host) warnOfIdleFaults(r *Result, isLate map[int]bool) {
 	}
 }
 
+// warnOfMissingHubs warns if a fault selects hubs in a topology that has none.
+func (h *host) warnOfMissingHubs(r *Result) {
+	graph := h.cfg.Graph
+	if h.cfg.Faults.HasHubs() && fault.DegreesIn(graph).LacksHubs(slices.Collect(graph.IDs())) {
+		r.Warn("%s", fault.NoHubsNote)
+	}
+}
+
 // warnOfSplitTopology warns if values are lost, and the nodes that stay down leave the live nodes disconnected in the
 // topology. In that case, retrying to neighbors cannot help.
 func (h *host) warnOfSplitTopology(r *Result) {

@@ -28,6 +28,7 @@ func (h *host) addWarnings(r *Result) {
 
 	isLate := h.warnOfLateFaults(r)
 	h.warnOfIdleFaults(r, isLate)
+	h.warnOfMissingHubs(r)
 	if !r.IsValid {
 		h.warnOfStackTrace(r)
 	}

@@ -81,7 +81,7 @@ func offerNames(names nodename.Table, prefix string, ids []int) (offers []cobra.
 // completeSimulatedOrigins offers the values of simulate --from, including the node names of a graph file.
 func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
-	offers := []cobra.Completion{"all", "random", "1"}
+	offers := []cobra.Completion{"all", "random", "hubs", "1"}
 	if len(args) != 2 || !isSmallFile(args[1]) { // only the arguments "file PATH" have node names
 		return offers, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -101,6 +101,7 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
   gossip fault 'crash 30% at 2s for 5s'
+  gossip fault 'crash 2 hubs'
   gossip fault 'cut 3 -> 9'
   gossip fault 'drop 30%'
   gossip fault 'lie 3 with 1000'
@@ -169,7 +170,7 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 		return err
 	}
 	highestID := rec.NextID - 1
-	if n.Links.Uploads, err = n.Upload.Assign(highestID, seed); err != nil {
+	if n.Links.Uploads, err = n.Upload.Assign(highestID, rec.Degree, seed); err != nil {
 		return err
 	}
 
@@ -257,6 +258,9 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 		if reason := f.WhyIdle(timeline, network.Scene()); reason != "" {
 			c.noteEach(reason.Note(f.Typed()))
 		}
+	}
+	if plan.HasHubs() {
+		c.noteHubs(network.Record())
 	}
 
 	return network.RunFaults(ctx, timeline, func(f record.Fault) {

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
@@ -96,7 +97,7 @@ func cutTag(arg string) (nodes, tag string) {
 }
 
 // openAndChoose opens the network, and returns the nodes that an argument such as 3,7 or 30% selects, ascending.
-// isDrawn reports whether they were chosen at random, with the seed.
+// isDrawn reports whether the seed took part in choosing them.
 func (c *cli) openAndChoose(nodes string, seed uint64) (_ *cluster.Network, ids []int, isDrawn bool, _ error) {
 	network, err := c.open()
 	if err != nil {
@@ -104,8 +105,21 @@ func (c *cli) openAndChoose(nodes string, seed uint64) (_ *cluster.Network, ids 
 	}
 
 	rec := network.Record()
-	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), seed); err != nil {
+	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), rec.Degree, seed); err != nil {
 		return nil, nil, false, problem.AsUsage(err)
 	}
+	if choice, _ := fault.ParseDraw(nodes); choice.AreHubs() {
+		c.noteHubs(rec)
+	}
 	return network, text.OrEmpty(ids), isDrawn, nil
+}
+
+// noteHubs adds a note if the hubs of a running network may not be what the user expects.
+func (c *cli) noteHubs(rec record.Network) {
+	if rec.HasMembership() {
+		c.noteEach(fault.ContactsNote)
+	}
+	if fault.Degrees(rec.Degree).LacksHubs(rec.IDs()) {
+		c.noteEach(fault.NoHubsNote)
+	}
 }

@@ -81,8 +81,9 @@ func addTagAction(c *cli, cmd *cobra.Command, noun string, completeRest complete
 	cmd.Long += `
 
 NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
-'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network. A change without a TTL
-is recorded, so it survives restarts, and a dead or paused node gets it when it comes back.
+'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network; '10% hubs' and '5 hubs'
+are the nodes with the most peers. A change without a TTL is recorded, so it survives restarts, and a dead or
+paused node gets it when it comes back.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)
 

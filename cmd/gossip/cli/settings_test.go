@@ -217,7 +217,7 @@ func receivePart(cmd *cobra.Command, c settings.Command) (*settings.Given, func(
 			advice.takeSettings(a.Scenario)
 		}
 		a.Apply(n, nil)
-		n.Links.Uploads, _ = n.Upload.Assign(20, 1)
+		n.Links.Uploads, _ = n.Upload.Assign(20, nil, 1)
 		notes, err = a.Check(n)
 		return []any{spec, describeProtocolOf(n.Protocol), n.Node, describeLinks(c, n.Links), n.Load, a.DataSource(),
 			advice.question}, append(notes, a.InputNotes...), err

@@ -217,18 +217,12 @@ func (o *startNetworkOptions) passSettings() {
 // passTags adds the tags of --tag to the arguments of their nodes. If a node gets two tags with the same name, the last
 // one wins.
 func (o *startNetworkOptions) passTags() error {
-	fileNames := nodename.FromFile(o.Graph.FileInfo())
 	tags := make(map[int][]string) // the tags of each node, by node ID
 	for _, arg := range o.tags {
 		nodes, newTag := cutTag(arg)
-		idList, err := fileNames.ReplaceNames(nodes, "all") // all is a keyword, not a name
+		ids, err := o.taggedNodes(arg, nodes, newTag)
 		if err != nil {
-			return problem.Wrap(problem.AsUsage(err), "--tag %s", arg)
-		}
-
-		ids, err := fault.ParseIDs(idList, o.Graph.Len())
-		if err != nil {
-			return invalidTagError(arg, err)
+			return err
 		}
 		for _, id := range ids {
 			if tags[id], err = tag.Add(tags[id], newTag); err != nil {
@@ -241,6 +235,30 @@ func (o *startNetworkOptions) passTags() error {
 		o.OwnArgs[id] = append(o.OwnArgs[id], record.TagArgs(tags[id])...)
 	}
 	return nil
+}
+
+// taggedNodes returns the nodes of the value arg of --tag, whose parts are nodes and newTag. As for the topics of
+// --subscribe, each tag draws with a seed of its own.
+func (o *startNetworkOptions) taggedNodes(arg, nodes, newTag string) ([]int, error) {
+	fileNames := nodename.FromFile(o.Graph.FileInfo())
+	if _, isDrawn := fault.ParseDraw(nodes); isDrawn {
+		all := slices.Collect(o.Graph.IDs())
+		ids, _, err := fault.ChooseNodes(nodes, fileNames, all, fault.DegreesIn(o.Graph), seedFor(newTag, o.Spec.Seed))
+		if err != nil {
+			return nil, problem.Wrap(err, "--tag %s", arg)
+		}
+		return ids, nil
+	}
+
+	idList, err := fileNames.ReplaceNames(nodes, "all") // all is a keyword, not a name
+	if err != nil {
+		return nil, problem.Wrap(problem.AsUsage(err), "--tag %s", arg)
+	}
+	ids, err := fault.ParseIDs(idList, o.Graph.Len())
+	if err != nil {
+		return nil, invalidTagError(arg, err)
+	}
+	return ids, nil
 }
 
 func invalidTagError(arg string, err error) error {

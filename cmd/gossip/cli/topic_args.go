@@ -44,6 +44,9 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
 }
 
+// seedFor derives the seed with which a topic or a tag draws its nodes.
+func seedFor(name string, seed uint64) uint64 { return seed ^ uint64(crc32.ChecksumIEEE([]byte(name))) }
+
 // chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node. The random
 // subscribers of a topic are drawn with a seed derived from the topic's name. So they stay the same if the user adds
 // or removes a --subscribe for another topic.
@@ -62,8 +65,7 @@ func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map
 				WithHint("use TOPIC or TOPIC=NODES, such as blocks=1..4, and repeat the flag for several topics")
 		}
 
-		topicSeed := seed ^ uint64(crc32.ChecksumIEEE([]byte(topic)))
-		ids, _, err := fault.ChooseNodes(which, names, all, topicSeed)
+		ids, _, err := fault.ChooseNodes(which, names, all, fault.DegreesIn(graph), seedFor(topic, seed))
 		if err != nil {
 			return nil, problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
 		}

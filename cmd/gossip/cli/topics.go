@@ -43,6 +43,9 @@ has all IDs from that of the first to that of the second.
   gossip fault 'cut "New York" -> all'
   gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
 
+The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. If a node is called hubs,
+--from hubs means that node.
+
 If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running
 network.`, nil)
 }
@@ -97,8 +100,8 @@ A packet waits for the upload of its sender, then takes its latency, and then th
 receiver. gossip simulate, run, compare and start-network take the same flags for these.
 
 --upload RATE limits each node. Links with waiting packets share the rate evenly. Rates are per second, in
-bytes (10MB, 1MiB) or bits (50Mbit). Classes of nodes have their own rates, as in 20%=1Gbit,80%=50Mbit or
-1..4=1Gbit,rest=50Mbit. Nodes in no class are unlimited.
+bytes (10MB, 1MiB) or bits (50Mbit). Classes of nodes have their own rates, as in 20%=1Gbit,80%=50Mbit,
+1..4=1Gbit,rest=50Mbit or '5% hubs=1Gbit,rest=50Mbit'. Nodes in no class are unlimited.
 
 --latency-matrix FILE has one-way times, and --rtt-matrix FILE round-trip times, which are halved. Commas,
 semicolons, tabs or spaces separate the cells. The labels are optional:

@@ -144,6 +144,9 @@ func (r *Network) PeerIDs(id int) []int {
 	return ids
 }
 
+// Degree returns the number of the recorded peers of a node.
+func (r *Network) Degree(id int) int { return len(r.Peers(id)) }
+
 // Connect makes two nodes peers of each other. An edge that exists keeps its weight.
 func (r *Network) Connect(a, b int) { r.connect(wire.Peer{ID: a}, wire.Peer{ID: b}) }
 

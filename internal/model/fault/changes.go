@@ -15,7 +15,7 @@ func crash(f Fault, net *network) ([]Change, error) {
 		net.anyDrawnCrash = true
 	}
 
-	net.excludeSoleSpared()
+	net.excludeSoleSpared(f.targets[0])
 	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], live)}), nil
 }
 
@@ -46,7 +46,7 @@ func restart(f Fault, net *network) ([]Change, error) {
 }
 
 func pause(f Fault, net *network) ([]Change, error) {
-	net.excludeSoleSpared()
+	net.excludeSoleSpared(f.targets[0])
 	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], live)}), nil
 }
 

@@ -2,20 +2,17 @@ package fault
 
 import (
 	"slices"
-	"strings"
 
 	"gossip/internal/files/nodename"
 )
 
-// ChooseNodes reads nodes in the syntax of a fault: IDs, ranges, names, a percentage, a count, or all. It returns the
-// nodes in ascending order, and whether they were drawn at random. ids lists the nodes of the network, ascending. A
-// range skips the IDs that the network does not have.
-func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ []int, isDrawn bool, err error) {
-	// In a count such as "5 nodes", the word "nodes" must not be taken for a name.
-	if _, isCount := parseCount(strings.TrimSpace(text)); !isCount {
-		if text, err = names.ReplaceNames(text, "all"); err != nil {
-			return nil, false, err
-		}
+// ChooseNodes reads nodes in the syntax of a fault: IDs, ranges, names, a percentage, a count, hubs, or all. It returns
+// the nodes in ascending order, and whether the seed took part in choosing them. ids lists the nodes of the network,
+// ascending. A range skips the IDs that the network does not have.
+func ChooseNodes(text string, names nodename.Table, ids []int, degrees Degrees, seed uint64) (
+	_ []int, isDrawn bool, err error) {
+	if text, err = replaceNamesInChoice(text, names, "all"); err != nil {
+		return nil, false, err
 	}
 
 	nodes, err := parseNodes(text)
@@ -30,6 +27,9 @@ func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ [
 
 	if err := nodes.checkSize(len(ids)); err != nil {
 		return nil, false, err
+	}
+	if nodes.AreHubs() {
+		return degrees.Hubs(ids, nodes.Count(len(ids)), seed), true, nil
 	}
 
 	// Draw among the positions 1 to len(ids), and then convert the positions to IDs.

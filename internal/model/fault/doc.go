@@ -14,6 +14,9 @@
 // ranges in place of numbers. Package scenario expands the lists and ranges, and makes one Fault for each combination
 // of values. Such a combination is called a point of the sweep.
 //
+// A choice such as "10% hubs" takes the nodes with the most peers, and a fault that harms them is called an attack. A
+// driver describes its network with Plan.WithDegrees.
+//
 // The faults drop, corrupt and lie make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
 //
 // A fault may touch nothing, such as a cut between nodes without a link. Plan.WhyIdle says why, from the timeline and

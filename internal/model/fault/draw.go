@@ -23,6 +23,10 @@ type network struct {
 	pcg      rand.PCG
 	spared   []int // the IDs that draws avoid, ascending; see Plan.Timeline
 
+	degrees  Degrees // the degrees by which the current fault finds hubs
+	seed     uint64  // the seed that breaks ties between hubs
+	attacked []int   // see Plan.Attacked
+
 	// firstChange has the change that began each fault, by the number of the fault. If the fault repeats, its later
 	// occurrences take their nodes from this change.
 	firstChange map[int]Change
@@ -113,21 +117,26 @@ const seedSalt = 0x6661756c74 << 16
 // Each fault has its own random numbers, so other faults affect its draws only by changing the candidates.
 func (net *network) reseed(seed uint64, number int) {
 	net.excluded = make([]bool, net.size)
+	net.seed = seed
 	saltedSeed := gossip.Scramble(seed + seedSalt)
 	x := gossip.Scramble(saltedSeed + uint64(number))
 	net.pcg.Seed(x, gossip.Scramble(x))
 }
 
 // pickApart chooses nodes for several targets. A draw avoids the nodes that any target names, and the nodes that were
-// picked for earlier targets.
+// picked for earlier targets. Hubs are picked first, so that a random draw cannot take them.
 func (net *network) pickApart(targets []Nodes) [][]int {
 	for _, nodes := range targets {
 		net.exclude(nodes.ids())
 	}
 
 	picked := make([][]int, len(targets))
-	for i, nodes := range targets {
-		picked[i] = net.pick(nodes, liveIfDrawn)
+	for _, wantsHubs := range []bool{true, false} {
+		for i, nodes := range targets {
+			if nodes.AreHubs() == wantsHubs {
+				picked[i] = net.pick(nodes, liveIfDrawn)
+			}
+		}
 	}
 	return picked
 }
@@ -173,8 +182,8 @@ func (net *network) exclude(ids []int) {
 	}
 }
 
-// draw chooses some of the candidates at random, but none that are excluded. The order in which it draws does not
-// depend on how many nodes it needs. So with the same seed, "crash 20%" includes the nodes of "crash 10%".
+// draw chooses some of the candidates, but none that are excluded. The order in which it draws does not depend on how
+// many nodes it needs. So with the same seed, "crash 20%" includes the nodes of "crash 10%".
 func (net *network) draw(choice Nodes, from candidates) []int {
 	total := net.alive // the number of nodes to which a percentage refers
 	switch from {
@@ -191,8 +200,16 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 		}
 	}
 
-	// A Fisher-Yates shuffle, which stops when it has found enough nodes that are not spared.
 	wanted := min(choice.Count(total), len(ids))
+	if choice.AreHubs() {
+		return net.drawHubs(ids, wanted, from)
+	}
+	return net.drawRandom(ids, wanted, from)
+}
+
+// drawRandom is draw for random nodes. ids lists the nodes that the draw can take; drawRandom reorders them.
+func (net *network) drawRandom(ids []int, wanted int, from candidates) []int {
+	// A Fisher-Yates shuffle, which stops when it has found enough nodes that are not spared.
 	drawn := make([]int, 0, wanted)
 	var skipped []int
 	for i := 0; i < len(ids) && len(drawn) < wanted; i++ {
@@ -217,11 +234,11 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 	return drawn
 }
 
-// excludeSoleSpared removes the spared node from the candidates, if there is exactly one. The call looks redundant,
-// because draw skips that node anyway. But draw would then shuffle a longer list, and each seed would select other
-// nodes. The published results of crashes and pauses could then not be reproduced.
-func (net *network) excludeSoleSpared() {
-	if len(net.spared) == 1 {
+// excludeSoleSpared removes the spared node from the candidates of a random draw, if there is exactly one. The call
+// looks redundant, because drawRandom skips that node anyway. But it would then shuffle a longer list, and each seed
+// would select other nodes. The published results of crashes and pauses could then not be reproduced.
+func (net *network) excludeSoleSpared(choice Nodes) {
+	if len(net.spared) == 1 && !choice.AreHubs() {
 		net.exclude(net.spared)
 	}
 }

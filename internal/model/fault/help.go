@@ -18,6 +18,10 @@ func Help() string {
 		"live at that time. In gossip simulate and gossip run it spares the origins of messages and writes: "+
 		"a single origin always, and several as long as other nodes are left. For drop, corrupt and lie it "+
 		"selects nodes that are still honest, and --from random and --from all use only the others."))
+	b.WriteString(paragraph("With hubs (10% hubs, 5 hubs), a percentage or a count selects the nodes with the most " +
+		"peers in the topology, and the seed breaks ties. With a membership, only the first contacts count. Such " +
+		"an attack does not spare origins, so --from defaults to random and uses only the other nodes. " +
+		"10% random and 5 random mean the same as 10% and 5 nodes."))
 	b.WriteString(paragraph("In a running network, all and rest include the nodes that are added later."))
 	b.WriteString(paragraph(`The nodes of a graph file also have names (Berlin,"New York"); see gossip help ` +
 		"node-names."))
@@ -32,8 +36,10 @@ func Help() string {
 
 	b.WriteString("Sweeps\n" + paragraph("In gossip simulate and gossip run, every number can be a list or a "+
 		"range, and becomes a column of the results and an axis of the plot. 3,7 and 3..7 select several "+
-		"nodes; to sweep over a node ID, write a range with a step (3..7:1)."))
-	b.WriteString("    'crash 0..50%:10%', 'crash 1,2,4 nodes', 'pause 7 at 1s for 0s..8s:2s'\n")
+		"nodes; to sweep over a node ID, write a range with a step (3..7:1). The list random,hubs compares "+
+		"failures with an attack."))
+	b.WriteString("    'crash 0..50%:10%', 'crash 1,2,4 nodes', 'pause 7 at 1s for 0s..8s:2s',\n")
+	b.WriteString("    'crash 0..20%:5% random,hubs'\n")
 	return b.String()
 }
 

@@ -21,6 +21,8 @@ type Fault struct {
 	length   time.Duration // the length of each occurrence, if the fault repeats
 	clock    Clock
 
+	degrees Degrees // see Plan.WithDegrees
+
 	isBothWays bool // the fault is a cut with the arrow <->
 	isOnUDP    bool // the fault is a cut of datagrams only
 	drawsLive  bool // a Byzantine fault draws only live nodes; see Plan.DrawingLive

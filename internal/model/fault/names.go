@@ -86,14 +86,28 @@ func replaceNamesInGroup(group string, names nodename.Table) (_ string, err erro
 
 	sides := nodename.Split(group, separator)
 	for i, side := range sides {
-		if _, isCount := parseCount(strings.TrimSpace(side)); isCount {
-			continue // in a count such as "5 nodes", the word "nodes" is not a name
-		}
-		if sides[i], err = names.ReplaceNames(side, "all", "rest"); err != nil {
+		if sides[i], err = replaceNamesInChoice(side, names, "all", "rest"); err != nil {
 			return "", err
 		}
 	}
 	return strings.Join(sides, separator), nil
+}
+
+// replaceNamesInChoice replaces the names in one choice of nodes with IDs. The words "nodes", "random" and "hubs" are
+// names, except after a number.
+func replaceNamesInChoice(choice string, names nodename.Table, keywords ...string) (string, error) {
+	_, isCount := parseCount(choice)
+	amount, word := cutDrawWord(choice)
+	isPercentage := word != "" && strings.HasSuffix(amount, "%")
+	if isCount || isPercentage {
+		return choice, nil
+	}
+
+	withIDs, err := names.ReplaceNames(choice, keywords...)
+	if err != nil && drawWord(choice) != "" {
+		err = problem.WithHint(err, drawWordHint)
+	}
+	return withIDs, err
 }
 
 // spell makes String write the names of the nodes, unless the list is long.

@@ -30,6 +30,7 @@ type Nodes struct {
 	Percent float64 // the share of a Percentage choice, 0 to 100
 	Number  int     // the number of nodes of a Counted choice
 
+	word    string // the word after a percentage or a count: Random, Hubs, or "", which means the same as Random
 	spelled string // the Ranges written with the names of the nodes; if it is "", String writes the IDs
 }
 
@@ -39,7 +40,8 @@ type Range struct{ First, Last int }
 // allNodes returns a choice that names the nodes 1 to n.
 func allNodes(n int) Nodes { return Nodes{Ranges: []Range{{First: 1, Last: n}}} }
 
-const nodesHint = "write node IDs and ranges such as 3,7,10..20, a percentage such as 30%, or all"
+const nodesHint = "write node IDs and ranges such as 3,7,10..20, a percentage such as 30%, " +
+	"hubs such as '5 hubs', or all"
 
 // parseNodes reads a choice of nodes.
 func parseNodes(text string) (Nodes, error) {
@@ -51,10 +53,15 @@ func parseNodes(text string) (Nodes, error) {
 		return Nodes{Which: All}, nil
 	case "rest":
 		return Nodes{Which: Rest}, nil
+	case Random, Hubs:
+		return Nodes{}, refuse(drawWordHint, "%q needs a percentage or a count", text)
 	}
 
-	if number, ok := strings.CutSuffix(text, "%"); ok {
-		return parseShare(strings.TrimSpace(number))
+	amount, word := cutDrawWord(text)
+	if number, ok := strings.CutSuffix(amount, "%"); ok {
+		share, err := parseShare(strings.TrimSpace(number))
+		share.word = word
+		return share, err
 	}
 	if counted, ok := parseCount(text); ok {
 		return counted, nil
@@ -173,8 +180,11 @@ func (nodes Nodes) String() string {
 	case Rest:
 		return "rest"
 	case Percentage:
-		return formatFloat(nodes.Percent) + "%"
+		return strings.TrimSpace(formatFloat(nodes.Percent) + "% " + nodes.word)
 	case Counted:
+		if nodes.AreHubs() {
+			return text.Amount(nodes.Number, "hub")
+		}
 		return text.Amount(nodes.Number, "node")
 	}
 

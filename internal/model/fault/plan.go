@@ -62,14 +62,14 @@ func (p Plan) Validate(n int) error {
 	// refused only if every seed that is tried leaves no node alive.
 	var fatal Change // the crash that took the last live nodes, for the error
 	for seed := range p.seedsToTry(n) {
-		line, alive, err := p.build(n, seed)
+		net, err := p.build(n, seed)
 		if err != nil {
 			return err
 		}
-		if alive > 0 {
+		if net.alive > 0 {
 			return nil
 		}
-		fatal = line.lastCrash()
+		fatal = net.applied.lastCrash()
 	}
 
 	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
@@ -113,10 +113,14 @@ func (p Plan) seedsToTry(n int) uint64 {
 // The spared nodes are the origins of the run, in ascending order. Draws avoid them, because the results of a run with
 // a faulty origin would describe that accident and not the network. If only one node is spared, no draw takes it, not
 // even a draw of 100%. If several are spared, a draw takes them only when no other node is left. The draw of a restart
-// treats spared nodes like all others, because a restart does no harm.
+// treats spared nodes like all others, because a restart does no harm. A draw of hubs takes a spared node unless
+// another node with as many peers can take its place; see also WithDegrees.
 func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
-	line, _, err := p.build(n, seed, spared...)
-	return line, err
+	net, err := p.build(n, seed, spared...)
+	if err != nil {
+		return nil, err
+	}
+	return net.applied, nil
 }
 
 // LargestDraw returns the largest number of nodes that a single fault of the plan draws from n live nodes. A restart
@@ -210,14 +214,14 @@ func (t Timeline) Spans(end time.Duration) (spans []Span) {
 	return spans
 }
 
-// build makes the timeline, and returns how many nodes are alive at its end.
-func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int, err error) {
+// build makes the timeline, and returns the state of the network at its end.
+func (p Plan) build(n int, seed uint64, spared ...int) (*network, error) {
 	if n < 1 {
-		return nil, 0, refuse("faults need a network with nodes", "the network has %d nodes", n)
+		return nil, refuse("faults need a network with nodes", "the network has %d nodes", n)
 	}
 	steps, err := p.steps(n)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 
 	net := &network{size: n, state: make([]int32, n), alive: n, spared: spared, firstChange: make(map[int]Change)}
@@ -235,9 +239,10 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		// Each occurrence has its own seed, so that churn draws other nodes each time.
 		occurrenceSeed := seed + (uint64(s.occurrence) << 32)
 		net.reseed(occurrenceSeed, s.number)
+		net.degrees = f.degrees
 		changes, err := net.changesOf(f, s.number)
 		if err != nil {
-			return nil, 0, problem.Wrap(err, "fault %q", f)
+			return nil, problem.Wrap(err, "fault %q", f)
 		}
 
 		for i := range changes {
@@ -252,7 +257,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 	}
 
 	net.applyUntil(math.MaxInt64)
-	return net.applied, net.alive, nil
+	return net, nil
 }
 
 // A step is one occurrence of a fault.

@@ -212,7 +212,11 @@ func TestNobodyIsLeftExactlyWhereItIsRefused(t *testing.T) {
 			f := Fault{Kind: name, targets: []Nodes{someChoice(t, n, way, All)}, from: seconds(i)}
 			p = append(p, f)
 		}
-		_, alive, _ := p.build(n, rapid.Uint64().Draw(t, "seed"))
+		alive := 0
+		net, buildErr := p.build(n, rapid.Uint64().Draw(t, "seed"))
+		if buildErr == nil {
+			alive = net.alive
+		}
 		err := p.Validate(n)
 		switch {
 		case err == nil:

@@ -8,13 +8,14 @@ import (
 	"gossip/internal/files/nodename"
 )
 
-// Quantity says what a number in a fault stands for.
+// Quantity says what a number or a word in a fault stands for.
 type Quantity string
 
 // The quantities.
 const (
 	FractionOfNodes Quantity = "fraction" // crash 30%
 	CountOfNodes    Quantity = "count"    // crash 5 nodes
+	ChoiceOfNodes   Quantity = "choice"   // the last word of crash 30% hubs
 	NodeID          Quantity = "node"     // crash 7
 	Factor          Quantity = "factor"   // after "by" in the fault slow
 	Loss            Quantity = "loss"     // after "by" in the fault cut
@@ -31,12 +32,15 @@ func (q Quantity) IsTime() bool {
 	return slices.Contains([]Quantity{Start, Duration, End, Interval}, q)
 }
 
-// Template is the text of a fault in which lists and ranges may stand for numbers: crash 0..50%:10% at 1s,2s.
+// Template is the text of a fault in which lists and ranges may stand for numbers: crash 0..50%:10% at 1s,2s. A list
+// may also stand for the word after a percentage or a count: crash 10% random,hubs.
 type Template struct {
 	Kind   string // the first word, in lower case
 	Sweeps []Sweep
-	text   string
-	names  nodename.Table // see WithNames
+
+	hasHubs bool // the fault selects hubs at some point of its sweeps
+	text    string
+	names   nodename.Table // see WithNames
 }
 
 // Sweep is a list or a range in a Template.
@@ -80,6 +84,7 @@ func NewTemplate(text string) Template {
 	afterKeyword := quantitiesAfterKeywords(t.Kind)
 
 	target := 0       // the index of the group, or of the side of the arrow, that the current word belongs to
+	firstWord := 1    // the index of the first word of that target
 	inTargets := true // the targets end at the first keyword
 	for i := 1; i < len(spans); i++ {
 		quantity, followsKeyword := afterKeyword[word(i-1)]
@@ -89,8 +94,16 @@ func NewTemplate(text string) Template {
 		if inTargets {
 			quantity = quantityOfNodes(word(i), word(i+1))
 		}
+
+		// The words random and hubs can be part of a name, except after a number that begins a choice of nodes.
+		followsAmount := inTargets && i == firstWord+1 && numbersPattern().MatchString(word(firstWord))
+		if followsAmount && isDrawWordList(word(i)) {
+			quantity = ChoiceOfNodes
+			t.hasHubs = t.hasHubs || listsHubs(word(i))
+		}
 		if word(i) == arrow || word(i) == bar {
 			target++
+			firstWord = i + 1
 		}
 
 		isListOrRange := strings.Contains(word(i), ",") || strings.Contains(word(i), "..")
@@ -143,6 +156,9 @@ func quantityOfNodes(word, next string) Quantity {
 	return ""
 }
 
+// IsAttack reports whether the fault harms hubs at some point of its sweeps.
+func (t Template) IsAttack() bool { return t.hasHubs && t.Kind != Up.Fault() }
+
 // Fill returns the text with one value in place of each sweep.
 func (t Template) Fill(values []string) string {
 	filled := t.text
@@ -170,6 +186,6 @@ func refuseSweeps(text string) error {
 	if len(sweeps) == 0 {
 		return nil
 	}
-	return refuse("write one value; only gossip simulate and gossip run sweep over the numbers in a fault",
+	return refuse("write one value; only gossip simulate and gossip run sweep over the values in a fault",
 		"%q is a sweep over several values", sweeps[0].Text)
 }

@@ -8,7 +8,7 @@ type Load struct {
 	Warmup int // the number of initial messages that the metrics exclude; see sim.Config
 
 	// From chooses the origins of the messages. With "all", the nodes take turns. With "random", each message has a
-	// random origin. Otherwise, the origin is Node.
+	// random origin. With "hubs", the origin is the node with the most peers. Otherwise, the origin is Node.
 	From string
 	Node int // the ID of the origin
 
@@ -37,8 +37,8 @@ type Load struct {
 // DefaultTopic is the topic of the messages if only some nodes subscribe.
 const DefaultTopic = "news"
 
-// DrawsOrigins reports whether the messages come from many nodes, in turn or at random, and not from Load.Node.
-func (l Load) DrawsOrigins() bool { return l.From == "all" || l.From == "random" }
+// DrawsOrigins reports whether each run chooses the origins of its messages, instead of using Load.Node.
+func (l Load) DrawsOrigins() bool { return l.From == "all" || l.From == "random" || l.From == "hubs" }
 
 // MeanSize returns the mean size of the texts. A text that is as short as possible counts as 0 bytes.
 func (l Load) MeanSize() float64 {

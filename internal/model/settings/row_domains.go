@@ -91,20 +91,21 @@ func canonicalMembership(text string) (string, error) {
 	return info.Name, nil
 }
 
-// canonicalOrigin returns all, random, or the plain ID of a node, which may be written like Gossip-Node-7.
+// canonicalOrigin returns all, random, hubs, or the plain ID of a node, which may be written like Gossip-Node-7.
 func canonicalOrigin(arg string) (string, error) {
-	if arg == "all" || arg == "random" {
+	if arg == "all" || arg == "random" || arg == "hubs" {
 		return arg, nil
 	}
 	node, err := text.ParseNode(arg)
 	if err != nil {
-		return "", errors.New("it must be all, random, or a node ID")
+		return "", errors.New("it must be all, random, hubs, or a node ID")
 	}
 	return strconv.Itoa(node), nil
 }
 
 // MayNameOrigins reports whether the text of --from may refer to nodes as a graph file names them: by a name, or by the
-// ID 0, which only a graph file can have. Such a text can be checked only after the graph has been read.
+// ID 0, which only a graph file can have. Such a text can be checked only after the graph has been read. That
+// includes the word hubs, which means a node if one has that name.
 func MayNameOrigins(list string) bool {
 	return nodename.HasNames(list, "all", "random") || slices.Contains(strings.Split(list, ","), "0")
 }
@@ -175,7 +176,7 @@ func parseBandwidths(arg string) ([]Value, error) {
 // Origins returns the domain of --from, once the names of nodes are replaced by their IDs.
 func Origins() Domain {
 	return Domain{
-		noun:      "all, random, or a node ID",
+		noun:      "all, random, hubs, or a node ID",
 		canonical: canonicalOrigin,
 		numbers:   new(Integers(1, gossip.MaxNodeID)),
 	}

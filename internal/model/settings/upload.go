@@ -23,11 +23,12 @@ type UploadClasses struct {
 	rest    int64 // the rate of the nodes in no class; 0 means unlimited
 }
 
-// uploadClass is a set of nodes and their rate. The nodes are either listed or drawn at random.
+// uploadClass is a set of nodes and their rate. The nodes are listed, drawn at random, or hubs.
 type uploadClass struct {
-	nodes   string  // the listed nodes, in the syntax of a fault; "" if they are drawn
-	percent float64 // the percentage of all nodes that is drawn; 0 if the nodes are listed
-	rate    int64   // bytes per second; 0 means unlimited
+	nodes   string      // the listed nodes, in the syntax of a fault; "" if they are not listed
+	percent float64     // the percentage of all nodes that is drawn at random; 0 for other classes
+	hubs    fault.Nodes // the hubs; the zero value for other classes
+	rate    int64       // bytes per second; 0 means unlimited
 }
 
 // HasClasses reports whether a value of --upload names classes. If so, its commas separate the classes, and not the
@@ -68,7 +69,7 @@ func (u *UploadClasses) parseClasses(value string) error {
 		if err != nil {
 			return err
 		}
-		totalPercent += class.percent
+		totalPercent += class.percent + class.hubs.Percent
 		nodes = ""
 
 		isRest := class.nodes == "rest" || class.nodes == "all"
@@ -106,11 +107,16 @@ func parseClass(nodes, rate string) (class uploadClass, err error) {
 		return class, fmt.Errorf("the rate %q of %s is invalid: %w", rate, nodes, err)
 	}
 
+	drawn, isDrawn := fault.ParseDraw(nodes)
 	switch {
 	case nodes == "":
 		return class, errors.New("a class has no nodes; write NODES=RATE, such as 20%=1Gbit")
 	case strings.HasSuffix(nodes, "%"):
 		class.percent, err = ParsePercent(nodes)
+	case isDrawn && drawn.AreHubs():
+		class.hubs = drawn
+	case isDrawn && drawn.Which == fault.Percentage: // such as "20% random"
+		class.percent = drawn.Percent
 	default:
 		class.nodes = nodes
 	}
@@ -152,6 +158,11 @@ func (u UploadClasses) Slowest() int64 {
 	return slowest
 }
 
+// HasHubs reports whether a class consists of hubs.
+func (u UploadClasses) HasHubs() bool {
+	return slices.ContainsFunc(u.classes, func(class uploadClass) bool { return class.hubs.AreHubs() })
+}
+
 // ResolveNames returns a copy of the classes in which the names of nodes are replaced by their IDs.
 func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {
 	u.classes = slices.Clone(u.classes)
@@ -170,9 +181,9 @@ func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err 
 // the other draws of a run.
 const uploadDraws = 0x75706c6f6164
 
-// Assign gives each of n nodes its rate. It first assigns the listed nodes. The seed then draws the nodes for the
-// percentages from the remaining nodes. The result is nil if no node has a limit.
-func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
+// Assign gives each of n nodes its rate. It first assigns the listed nodes, and then the hubs. The seed then draws the
+// nodes for the percentages from the remaining nodes. The result is nil if no node has a limit.
+func (u UploadClasses) Assign(n int, degrees fault.Degrees, seed uint64) (*link.Uploads, error) {
 	if len(u.classes) == 0 && u.rest == 0 {
 		return nil, nil
 	}
@@ -183,6 +194,9 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 
 	assigned.Rates = make([]int64, n)
 	unlisted, err := u.assignListed(assigned.Rates)
+	if err == nil {
+		unlisted, err = u.assignHubs(assigned.Rates, unlisted, degrees, seed)
+	}
 	if err != nil {
 		return nil, problem.Usagef("--upload %s: %v", u.text, err).WithHint(problem.HintOf(err))
 	}
@@ -191,7 +205,7 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 	random.Shuffle(len(unlisted), func(i, j int) { unlisted[i], unlisted[j] = unlisted[j], unlisted[i] })
 
 	// Each class takes the next nodes in the shuffled order. Rounding the cumulative percentage keeps the total exact.
-	// A class that lists its nodes has the percentage 0, and so takes none here.
+	// A class of listed nodes or of hubs has the percentage 0, and so takes none here.
 	cumulativePercent, taken := 0.0, 0
 	for _, class := range u.classes {
 		cumulativePercent += class.percent
@@ -206,6 +220,35 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 		}
 	}
 	return assigned, nil
+}
+
+// assignHubs sets the rates of the classes of hubs, which it finds among the nodes with the indexes in unassigned. It
+// returns the indexes that are left.
+func (u UploadClasses) assignHubs(rates []int64, unassigned []int, degrees fault.Degrees, seed uint64) ([]int, error) {
+	for _, class := range u.classes {
+		if !class.hubs.AreHubs() {
+			continue
+		}
+		count := class.hubs.Count(len(rates))
+		if count == 0 || count > len(unassigned) {
+			return nil, problem.Usagef("the class of %s needs from 1 to %s, but it has %d",
+				class.hubs, text.Amount(len(unassigned), "node"), count).WithHint("use more nodes, or other numbers")
+		}
+
+		ids := make([]int, len(unassigned))
+		for i, index := range unassigned {
+			ids[i] = index + 1
+		}
+		hubs := degrees.Hubs(ids, count, seed)
+		for _, id := range hubs {
+			rates[id-1] = class.rate
+		}
+		unassigned = slices.DeleteFunc(unassigned, func(index int) bool {
+			_, isHub := slices.BinarySearch(hubs, index+1)
+			return isHub
+		})
+	}
+	return unassigned, nil
 }
 
 // assignListed sets the rates of the nodes that a class lists. It gives all other nodes the rate u.rest, and returns

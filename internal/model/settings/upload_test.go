@@ -14,7 +14,7 @@ func assign(value string, n int, seed uint64) (*link.Uploads, error) {
 	if err != nil {
 		return nil, err
 	}
-	return classes.Assign(n, seed)
+	return classes.Assign(n, nil, seed)
 }
 
 func TestClassesOfUpload(t *testing.T) {

@@ -154,6 +154,8 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			Number: r.Index % d.Runs,
 			Hash:   r.Hash,
 			Origin: r.Origin,
+
+			MissesHubs: r.MissesHubs,
 			Result: sim.Result{
 				End:     r.End,
 				Live:    r.Live,

@@ -23,6 +23,8 @@ type Run struct {
 	sim.Result
 	Measured map[string]float64 // further values that a custom Design.Make has measured, by name
 	Origin   Origin
+
+	MissesHubs bool // see scenario.Setup.MissesHubs
 }
 
 // Origin says how well connected the origin of a run is. It is the zero value unless one node publishes all messages.
@@ -129,6 +131,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 	}
 	run.Number = number
 	run.Origin = originOf(cfg)
+	run.MissesHubs = d.Points[point].Setup.MissesHubs(cfg.Graph)
 
 	// The simulator knows only the timeline, which omits the faults that select nothing.
 	run.IdleFaults = d.Points[point].Setup.Faults.WhyIdle(cfg.Faults, sceneOf(cfg), run.IdleFaults)

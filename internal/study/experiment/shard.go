@@ -71,6 +71,7 @@ type partRun struct {
 	Repairs  int           `json:"repairs,omitempty"`
 
 	IdleFaults map[int]fault.Idleness `json:"idle_faults,omitempty"`
+	MissesHubs bool                   `json:"misses_hubs,omitempty"`
 
 	Series sim.Series `json:"series,omitempty"`
 	Rows   sim.Rows   `json:"rows,omitempty"`
@@ -104,6 +105,7 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 			Repairs: run.Repairs,
 
 			IdleFaults: run.IdleFaults,
+			MissesHubs: run.MissesHubs,
 		}
 		stored.storeSeries(run.Series, d.Points[i/d.Runs])
 		p.Runs = append(p.Runs, stored)

@@ -81,6 +81,7 @@ func (r *Report) notes(shown []string) []note {
 		newNotes(explainsEmpty, r.idleFaultNotes()...),
 		r.caveats(shown),
 		newNotes(changesReading, r.noEffectNotes()...),
+		newNotes(changesReading, r.missingHubsNotes()...),
 		r.settingNotes(),
 		newNotes(changesReading, d.CompressionNotes()...),
 		newNotes(background, r.backgroundNotes(shown)...),
@@ -104,7 +105,7 @@ func (r *Report) settingNotes() []note {
 // origin.
 func (r *Report) notesWithoutHead(shown []string) []note {
 	notes := r.notes(shown)
-	return slices.Insert(notes, countExplanations(notes), r.unusualOriginNotes(shown)...)
+	return slices.Insert(notes, countExplanations(notes), r.originNotes(shown)...)
 }
 
 // countExplanations counts the notes that explain empty results. They come first in a sorted list.

@@ -14,16 +14,23 @@ import (
 
 // This file says which node publishes the messages, and how that choice affects the results.
 
-const randomOriginHint = "--from random draws an average node"
+const (
+	randomOriginHint = "--from random draws an average node"
+	originOfAttack   = "a random node that the faults spare, because an attack on hubs may hit node 1"
+)
 
 // originName returns the name of the node that publishes all messages of a point, as in "node 1".
 func (r *Report) originName(p Summary) string {
 	return "node " + text.Printable(nodename.FromFile(r.design.File).Spell(p.Setup.Load.Node))
 }
 
-// originRow returns what the head says about the origin. It returns "" if the shown metrics are not about the messages
-// of one node, or if the head has nothing to add to the value of --from.
+// originRow returns what the head says about the origin. It returns "" if the shown metrics are not about the
+// messages, or if the head has nothing to add to the value of --from.
 func (r *Report) originRow(shown []string) string {
+	if r.hasOriginOfAttack(shown) {
+		return originOfAttack
+	}
+
 	origin, isFixed := r.fixedOrigin(shown)
 	if !isFixed {
 		return ""
@@ -42,8 +49,13 @@ func (r *Report) originRow(shown []string) string {
 	return origin + ", which is not typical: it has " + degrees + "; " + randomOriginHint
 }
 
-// unusualOriginNotes returns a note if the origin has far more or far fewer peers than the average node.
-func (r *Report) unusualOriginNotes(shown []string) []note {
+// originNotes returns a note if an attack has changed the default origin, or if the origin has far more or far fewer
+// peers than the average node.
+func (r *Report) originNotes(shown []string) []note {
+	if r.hasOriginOfAttack(shown) {
+		return newNotes(changesReading, "the origin is "+originOfAttack)
+	}
+
 	origin, isFixed := r.fixedOrigin(shown)
 	degrees := r.originDegreesText(originDegree.isUnusual)
 	if !isFixed || degrees == "" {
@@ -56,10 +68,20 @@ func (r *Report) unusualOriginNotes(shown []string) []note {
 	}}
 }
 
+// hasOriginOfAttack reports whether an attack has changed the default origin of messages that the shown metrics are
+// about.
+func (r *Report) hasOriginOfAttack(shown []string) bool {
+	showsMessages := r.design.AnyPoint(scenario.Point.Publishes) && slices.ContainsFunc(shown, isAboutMessages)
+	return showsMessages && r.design.Scenario.DefaultsToRandomOrigin()
+}
+
+func isAboutMessages(metric string) bool {
+	return scenario.MetricNamed(metric).HasNeed(settings.Spreading)
+}
+
 // fixedOrigin returns the name of the origin. isFixed is true if all points that have messages publish them at that
 // node, and if some of the shown metrics are about these messages.
 func (r *Report) fixedOrigin(shown []string) (name string, isFixed bool) {
-	isAboutMessages := func(metric string) bool { return scenario.MetricNamed(metric).HasNeed(settings.Spreading) }
 	first := slices.IndexFunc(r.Points, func(p Summary) bool { return p.Publishes() })
 	if first < 0 || r.design.Sweeps("from") || !slices.ContainsFunc(shown, isAboutMessages) {
 		return "", false

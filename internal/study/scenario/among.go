@@ -28,9 +28,16 @@ func (a among) keyword() string {
 	return word
 }
 
+// areHubs reports whether the flag selects the nodes with the most peers.
+func (a among) areHubs() bool {
+	nodes, _ := fault.ParseDraw(a.words)
+	return nodes.AreHubs()
+}
+
 var amongKeywords = []string{"affected", "unaffected", "healthy", "reachable", "unreachable"}
 
-const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, or a percentage"
+const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, " +
+	"a percentage, or hubs such as '10% hubs'"
 
 // setAmong reads --among, and checks that it selects at least one node. The check uses the arbitrary seed 0.
 func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
@@ -41,7 +48,7 @@ func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 
 	timeline, _ := setup.Faults.Timeline(setup.Topology.N, 0) // setFaults has checked the plan
 	affected := setup.Faults.Affected(timeline)
-	ids, err := setup.measuredNodes(affected, 0)
+	ids, err := setup.measuredNodes(affected, nil, 0)
 	if err != nil {
 		return problem.Wrap(problem.AsUsage(err), "--among %q", setup.among.words)
 	}
@@ -64,7 +71,7 @@ func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 
 // measuredNodes returns the nodes that --among selects, for sim.Config.Among. Nil means all nodes. affected lists the
 // nodes that the faults affect, ascending.
-func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
+func (s *Setup) measuredNodes(affected []int, degrees fault.Degrees, seed uint64) ([]int, error) {
 	if s.among.words == "" {
 		return nil, nil
 	}
@@ -96,8 +103,12 @@ func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 		return all[int(count):], nil
 	}
 
-	// Any other text selects nodes in the syntax of a fault.
-	ids, _, err := fault.ChooseNodes(s.among.words, s.among.names, all, gossip.Scramble(seed)+amongDraws)
+	// Any other text selects nodes in the syntax of a fault. Hubs are the same nodes as in the faults of the run, but
+	// random nodes are independent of these.
+	if !s.among.areHubs() {
+		seed = gossip.Scramble(seed) + amongDraws
+	}
+	ids, _, err := fault.ChooseNodes(s.among.words, s.among.names, all, degrees, seed)
 	if err == nil && len(ids) > 0 && slices.Max(ids) > n {
 		err = problem.Usagef("there is no node %d in a network of %s", slices.Max(ids), text.Amount(n, "node"))
 	}

@@ -21,7 +21,8 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 	cfg.NoPriority = s.Load.NoPriority
 
 	n := cfg.Graph.Len()
-	cfg.Messages, cfg.Subscribers, err = s.Workload(n, cfg.Seed)
+	degrees := fault.DegreesIn(cfg.Graph)
+	cfg.Messages, cfg.Subscribers, err = s.Workload(n, degrees, cfg.Seed)
 	if err != nil {
 		return err
 	}
@@ -35,7 +36,7 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 	if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
 		spared = slices.Insert(spared, 0, 1) // at the front, to keep the list ascending
 	}
-	if cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...); err != nil {
+	if cfg.Faults, err = s.Faults.WithDegrees(degrees).Timeline(n, cfg.Seed, spared...); err != nil {
 		return err
 	}
 
@@ -86,7 +87,8 @@ func markDown(isDown map[int]bool, c fault.Change) {
 }
 
 // Workload returns the messages and the subscribers of a run with n nodes. If subscribers is nil, all nodes subscribe.
-func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscribers []int, err error) {
+func (s *Setup) Workload(n int, degrees fault.Degrees, seed uint64) (
+	messages []sim.Message, subscribers []int, err error) {
 	if s.Load.Count == 0 {
 		return nil, nil, nil
 	}
@@ -95,18 +97,29 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 		return drawMessages(s.Load, n, seed), subscribers, nil
 	}
 
+	plan := s.Faults.WithDegrees(degrees)
 	writers := origins(nil, s.Writes)
-	byzantine, err := s.Faults.Byzantine(n, seed, writers...)
+	byzantine, err := plan.Byzantine(n, seed, writers...)
 	if err != nil {
 		return drawMessages(s.Load, n, seed), nil, err
 	}
-	if byzantine == nil && subscribers == nil { // every node can be an origin
+	attacked, err := plan.Attacked(n, seed, writers...)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	isFromHub := s.Load.From == fault.Hubs
+	if byzantine == nil && attacked == nil && subscribers == nil && !isFromHub { // every node can be an origin
 		return drawMessages(s.Load, n, seed), nil, nil
+	}
+
+	candidates := withoutAttacked(possibleOrigins(n, subscribers, byzantine), attacked)
+	if isFromHub {
+		candidates = degrees.Hubs(candidates, 1, seed)
 	}
 
 	// Let drawMessages draw the origins as if only the candidates existed, numbered from 1. Then replace each such
 	// number with the candidate's ID.
-	candidates := possibleOrigins(n, subscribers, byzantine)
 	messages = drawMessages(s.Load, len(candidates), seed)
 	for i := range messages {
 		messages[i].Origin = candidates[messages[i].Origin-1]

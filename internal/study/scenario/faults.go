@@ -14,7 +14,7 @@ import (
 	"gossip/topology"
 )
 
-// faultAxis is a number in a fault that is given as a list or a range.
+// faultAxis is a number or a word in a fault that is given as a list or a range.
 type faultAxis struct {
 	Axis
 	faultIndex int // the index of the fault in Scenario.FaultTexts
@@ -45,7 +45,7 @@ func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 
 			if axis.Values, err = s.parseFaultAxis(sweep); err != nil {
 				return nil, problem.Usagef("fault %q: %v", arg, err).
-					WithHint("write a list like 10%,20% or a range with a step like 1s..5s:1s; " +
+					WithHint("write a list like 10%,20% or random,hubs, or a range with a step like 1s..5s:1s; " +
 						"see gossip help faults")
 			}
 			s.FaultAxes = append(s.FaultAxes, axis)
@@ -69,6 +69,7 @@ func (s *Scenario) nameFaultAxis(kind string, nth int, sweep fault.Sweep) (name,
 	switch sweep.Quantity {
 	case fault.FractionOfNodes, fault.CountOfNodes:
 		label = "nodes affected by " + label
+	case fault.ChoiceOfNodes: // a legend adds the value, as in "crash hubs"
 	default:
 		label += " " + string(sweep.Quantity)
 	}
@@ -91,6 +92,8 @@ func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
 	switch q := sweep.Quantity; {
 	case q == fault.FractionOfNodes, q == fault.Loss:
 		return parsePercentages(sweep.Text)
+	case q == fault.ChoiceOfNodes:
+		return settings.Words("random or hubs", fault.Random, fault.Hubs).Parse(sweep.Text)
 	case q == fault.Factor, q == fault.Value:
 		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
 	case q == fault.Delay:

@@ -78,7 +78,7 @@ func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
 		switch l.From {
 		case "all":
 			m.Origin = i%n + 1
-		case "random":
+		case "random", "hubs": // for hubs, Workload offers a single node
 			m.Origin = draws.IntN(n) + 1
 		}
 

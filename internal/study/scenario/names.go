@@ -8,6 +8,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 )
 
@@ -31,7 +32,7 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	}
 
 	names := s.names()
-	withIDs, err := names.ReplaceNames(from.Text, "all", "random")
+	withIDs, err := names.ReplaceNames(from.Text, s.originKeywords()...)
 	if err == nil {
 		from.Values, err = settings.Origins().Parse(withIDs)
 	}
@@ -44,7 +45,7 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	// name in s.origins for setOrigin.
 	s.origins = make(map[string]int)
 	for i, v := range from.Values {
-		if id, err := text.ParseNode(v.Text); err == nil { // the other values are all and random
+		if id, err := text.ParseNode(v.Text); err == nil { // the other values are keywords
 			from.Values[i].Text = names.Spell(id)
 			s.origins[from.Values[i].Text] = id
 		}
@@ -53,6 +54,16 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	axis := slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })
 	axes[axis].Values = from.Values
 	return nil
+}
+
+// originKeywords returns the values of --from that are not names. A node that is called hubs keeps its name, because
+// existing commands may use it. Call readNames first.
+func (s *Scenario) originKeywords() []string {
+	isHubs := func(name string) bool { return strings.EqualFold(name, fault.Hubs) }
+	if slices.ContainsFunc(s.graph.Names, isHubs) {
+		return []string{"all", fault.Random}
+	}
+	return []string{"all", fault.Random, fault.Hubs}
 }
 
 // readNames sets the topology of the first point. That reads the graph file, which has the names of the nodes.
@@ -66,15 +77,19 @@ func (s *Scenario) readNames(axes []Axis) error {
 
 // sameOrigin reports whether two values of --from mean the same origin. Call readNames first.
 func (s *Scenario) sameOrigin(a, b string) bool {
-	a, errA := s.names().ReplaceNames(a, "all", "random")
-	b, errB := s.names().ReplaceNames(b, "all", "random")
+	a, errA := s.names().ReplaceNames(a, s.originKeywords()...)
+	b, errB := s.names().ReplaceNames(b, s.originKeywords()...)
 	return errA == nil && errB == nil && settings.Origins().Same(a, b)
 }
 
-// setOrigin sets the origin of the messages if it is given by name.
+// setOrigin sets the origin of the messages if it is given by name, or if an attack changes its default.
 func (s *Scenario) setOrigin(setup *Setup, values Combination) error {
 	if id, isNamed := s.origins[values[originFlag].Text]; isNamed {
+		setup.Load.From = strconv.Itoa(id) // the name may be hubs
 		setup.Load.Node = id
+	}
+	if s.DefaultsToRandomOrigin() {
+		setup.Load.From = fault.Random
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func (s *Scenario) setNetwork(setup *Setup, values Combination) (err error) {
 	if setup.Upload, err = setup.Upload.ResolveNames(s.names()); err != nil {
 		return err
 	}
-	if _, err := setup.Upload.Assign(setup.Topology.N, 0); err != nil { // a trial; each run assigns with its own seed
+	if _, err := setup.Upload.Assign(setup.Topology.N, nil, 0); err != nil { // a trial; each run assigns again
 		return err
 	}
 	if s.merging {

@@ -91,12 +91,13 @@ func (w *Sweep) noteFaults(p Point) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
 	}
 	w.noteOwnPackets(p)
+	w.noteHubs(p)
 
 	n := s.Topology.N
 	drawn := s.Faults.LargestDraw(n) // the most nodes that one fault draws at random
 	mayHaveSeveralOrigins := s.Load.Count+len(s.Writes) > 1
 	if drawn > 0 && mayHaveSeveralOrigins {
-		messages, _, _ := s.Workload(n, w.Scenario.Seed.Value) // the faults are valid
+		messages, _, _ := s.Workload(n, nil, w.Scenario.Seed.Value) // the faults are valid
 		originCount := len(origins(messages, s.Writes))
 		if originCount > 1 && originCount+drawn > n {
 			w.addNote("the faults cannot spare every origin, because too few other nodes are left; " +

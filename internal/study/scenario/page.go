@@ -69,6 +69,11 @@ func (w *Sweep) givenPageSettings() url.Values {
 	}
 	delete(settings, "baseline") // each side of the page is a single point
 
+	// Only one side of the page may have the attack, but both need the origin that it causes.
+	if s.DefaultsToRandomOrigin() && len(w.Points) > 1 && w.AnyPoint(Point.Publishes) {
+		settings.Set(originFlag, "random")
+	}
+
 	settings["fault"] = s.FaultTexts()
 	settings["write"] = s.Flag("write").Texts()
 	settings["param"] = nil

@@ -78,7 +78,7 @@ func (s *Scenario) setRows(setup *Setup, values Combination) error {
 			WithHint(fmt.Sprintf("add --messages %d", load.Warmup+1))
 	case load.Node > nodes:
 		return problem.Usagef("--from %d: node IDs range from 1 to %d", load.Node, nodes).
-			WithHint("use a node ID in that range, all, or random")
+			WithHint("use a node ID in that range, all, random, or hubs")
 	}
 	return s.setRate(setup, values["rate"])
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/core/dataset"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
 	"gossip/internal/sim"
@@ -62,7 +63,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 		Request:  s.Request,
 	}
 	cfg.Network.Table = netmodel.PlaceInCities(s.Links.Table, n, seed)
-	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
+	if cfg.Network.Uploads, err = s.Upload.Assign(n, fault.DegreesIn(graph), seed); err != nil {
 		return cfg, err
 	}
 
@@ -71,7 +72,7 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	}
 	if s.among.words != "" || s.Protocol.HasMembership() {
 		cfg.Affected = s.Faults.Affected(cfg.Faults)
-		if cfg.Among, err = s.measuredNodes(cfg.Affected, seed); err != nil {
+		if cfg.Among, err = s.measuredNodes(cfg.Affected, fault.DegreesIn(graph), seed); err != nil {
 			return cfg, err
 		}
 	}

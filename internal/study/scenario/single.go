@@ -152,7 +152,7 @@ func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 	}
 
 	s.Links.Table = netmodel.PlaceInCities(s.Links.Table, graph.Len(), seed)
-	s.Links.Uploads, err = s.Upload.Assign(graph.Len(), seed)
+	s.Links.Uploads, err = s.Upload.Assign(graph.Len(), fault.DegreesIn(graph), seed)
 	return graph, problem.AsUsage(err)
 }
 
