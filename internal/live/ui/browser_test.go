@@ -21,6 +21,7 @@ func TestLongThePage(t *testing.T) {
 	for name, test := range map[string]func(tab){
 		"plays and rewinds":                     playAndRewind,
 		"a crash changes only the future":       crashANode,
+		"a later attack keeps the origin":       attackHubs,
 		"settings are steps of the history":     changeSettings,
 		"two protocols on one clock":            compareProtocols,
 		"the first screen":                      seeTheFirstScreen,
@@ -56,6 +57,21 @@ func playAndRewind(p tab) {
 	assert.Equal(p, "1 of 16 nodes", p.text(".count"))
 	p.press(kb.ArrowRight)
 	assert.Equal(p, "2 of 16 nodes", p.text(".count"))
+}
+
+func attackHubs(p tab) {
+	const origin = "gossip.sides[0].recording.messages[0].origin"
+	p.open("topology=star&num-nodes=16&protocol=dedup&seed=3&fault=crash 1 hub at 0s")
+	assert.NotZero(p, value[int](p, origin))
+
+	p.open("topology=star&num-nodes=16&protocol=dedup&seed=3")
+	p.press(strings.Repeat(kb.ArrowRight, 5))
+	p.click("#fold-faults")
+	p.fill("#fault-words input", "crash 1 hub")
+	p.click("#fault-words button")
+	p.wait("gossip.settings.has('fault')")
+	assert.Equal(p, "1", value[string](p, "gossip.settings.get('from')"))
+	assert.Zero(p, value[int](p, origin))
 }
 
 func crashANode(p tab) {

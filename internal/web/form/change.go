@@ -112,7 +112,7 @@ func withFlag(settings url.Values, name, value string) url.Values {
 		"loss":     "0%",
 		"latency":  usualLatency,
 		"messages": "1",
-		"from":     "1",
+		"from":     defaultOrigin(settings),
 		"relays":   "1",
 		"signed":   "false",
 	}

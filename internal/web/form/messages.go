@@ -1,10 +1,12 @@
 package form
 
 import (
+	"net/url"
 	"strconv"
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/study/scenario"
 )
 
 // usualRate is the rate that is set when the user first asks for several messages, in messages per second.
@@ -26,9 +28,10 @@ func (d describer) messagesGroup() Group {
 		return group
 	}
 
-	origins := newMenu("from", "Origin", d.flag("from", "1"), []Option{
+	origins := newMenu("from", "Origin", d.flag("from", defaultOrigin(d.settings)), []Option{
 		{"1", "Node 1", "A client gives each message to node 1."},
 		{"random", "Random nodes", "A client gives each message to a random node."},
+		{"hubs", "Largest hub", "A client gives each message to the node with the most peers."},
 	})
 	controls := []Control{origins}
 	if load.Count > 1 {
@@ -44,6 +47,14 @@ func (d describer) messagesGroup() Group {
 		strconv.FormatBool(d.setup.Node.Signed))
 	group.More = d.usefulControls(size, signed)
 	return group
+}
+
+// defaultOrigin returns the value that --from has if neither the user nor a preset gives it.
+func defaultOrigin(settings url.Values) string {
+	if scenario.HasAttack(settings["fault"]) {
+		return "random"
+	}
+	return "1"
 }
 
 func (d describer) rateLabel(rate string) string {

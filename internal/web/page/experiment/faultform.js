@@ -13,7 +13,7 @@ const markup = `
     <label class="wide">Fault <select name="kind" aria-describedby="fault-doc"></select></label>
     <p id="fault-doc" class="hint wide"></p>
     <label>Nodes <select name="nodes">
-      <option>10% <option selected>30% <option>50% <option>70% <option>1 node
+      <option>10% <option selected>30% <option>50% <option>70% <option>10% hubs <option>1 node
     </select></label>
     <label>Start <select name="start">
       <option value="start">At the start <option value="now">Now
@@ -31,7 +31,8 @@ const markup = `
 
 const examples = ['crash 3,7 at 20ms for 50ms', 'restart all at 100ms', 'partition 1..4 | 5..8 from 0s to 50ms',
   'pause 5 for 20ms', 'cut 10% -> all for 20ms', 'slow 10% by 3', 'cut 1..4 -> rest by 50%',
-  'cut 5 <-> rest on udp', 'pause 5 for 6s every 10s to 30s', 'lag 5 by 2s', 'leave 5 at 1s for 5s'];
+  'cut 5 <-> rest on udp', 'pause 5 for 6s every 10s to 30s', 'lag 5 by 2s', 'leave 5 at 1s for 5s',
+  'crash 3 hubs'];
 
 export class FaultForm {
   /** @type {FaultKind[]} */

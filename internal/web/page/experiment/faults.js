@@ -70,7 +70,26 @@ export async function setFaults(page, faults, at) {
   const settings = new URLSearchParams(page.settings);
   settings.delete('fault');
   faults.forEach((fault) => settings.append('fault', fault));
+  if (at > 0 && !settings.has('from') && faults.some(isAttack) && publishesAtNode1(page)) {
+    settings.set('from', '1'); // an attack changes the default origin, which would change the past
+  }
   return page.simulated && page.load(settings, at, { titles: page.titles, play: at === 0 });
+}
+
+/**
+ * @param {string} fault
+ * @returns {boolean} whether it selects hubs
+ */
+function isAttack(fault) {
+  return /[\d%]\s+hubs?\b/i.test(fault);
+}
+
+/**
+ * @param {Page} page
+ * @returns {boolean} whether the run has messages, and node 1 is the origin of all of them
+ */
+function publishesAtNode1({ sides: [{ recording: { messages } }] }) {
+  return messages.length > 0 && messages.every(({ origin }) => origin === 0);
 }
 
 /**
