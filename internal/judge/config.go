@@ -180,6 +180,11 @@ func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err erro
 			WithHint("to silence nodes, use 'cut NODES -> all'; " +
 				"gossip simulate and gossip fault support drop, corrupt and lie")
 	}
+	if i := slices.IndexFunc(c.Faults, fault.Fault.IsJoin); i >= 0 {
+		return nil, 0, problem.Usagef("fault %q: judge tells each node of all others at the start, so none can join",
+			c.Faults[i]).
+			WithHint("to start nodes late, use 'crash NODES for TIME'; gossip simulate supports join")
+	}
 	if err := c.Faults.Validate(c.Graph.Len()); err != nil {
 		return nil, 0, problem.AsUsage(err)
 	}

@@ -17,17 +17,24 @@ func isListed(ascending []int, id int) bool {
 	return found
 }
 
-// measuredNodes returns the number of nodes that the metrics include.
+// measuredNodes returns the number of nodes that the metrics include at the start, when the newcomers are absent.
 func (c Config) measuredNodes() int {
-	if c.Among == nil {
-		return c.Graph.Len()
+	count := c.Graph.Len()
+	if c.Among != nil {
+		count = len(c.Among)
 	}
-	return len(c.Among)
+
+	for _, id := range c.Faults.Newcomers() {
+		if c.IsAmong(id) {
+			count--
+		}
+	}
+	return count
 }
 
 // NodeTime returns how long the measured nodes were live from time 0 until end. It is the sum over these nodes, in ns.
 func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
-	lived := float64(c.measuredNodes()) * float64(end) // as if no node ever crashed
+	lived := float64(c.measuredNodes()) * float64(end) // as if no node ever crashed or joined
 	for _, change := range applied {
 		nodes := 0
 		for _, id := range change.Nodes {
@@ -41,7 +48,7 @@ func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 		switch change.Kind {
 		case fault.Down:
 			lived -= remaining
-		case fault.Up:
+		case fault.Up, fault.Join:
 			lived += remaining
 		}
 	}

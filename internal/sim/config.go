@@ -81,10 +81,6 @@ type Config struct {
 	// needs to settle. nil means Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
 	Settle *time.Duration
 
-	// Newcomers is the number of nodes that are unknown to the other nodes at the start. The newcomers have the highest
-	// IDs, and the other nodes are called founders. The field applies to a membership with a full view. To simulate a
-	// join, set Settle to 0, crash a newcomer at the start, and restart it later.
-	Newcomers int
 	Evictions []Eviction // in any order
 
 	Request     Request        // what the run measures on request
@@ -157,7 +153,7 @@ func (c Config) Validate() error {
 	if c.Warmup != 0 && (c.Warmup < 0 || c.Warmup >= len(c.Messages)) {
 		return fmt.Errorf("cannot use %d of %d messages for the warm-up", c.Warmup, len(c.Messages))
 	}
-	if err := c.validateRing(); err != nil {
+	if err := c.validateEvictions(); err != nil {
 		return err
 	}
 

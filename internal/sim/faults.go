@@ -26,8 +26,8 @@ type faults struct {
 
 	watch fault.Watch
 
-	dead      []bool    // whether each node is dead; nil in a run without faults
-	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
+	dead      []bool    // whether each node is dead or absent; nil in a run without faults
+	startedAt []uint32  // the breakCount at the last restart or join of each node; nil in a run without faults
 	waiting   []func()  // each function passes an event to a paused node; see retryWaiting
 	leaving   *shutdown // nil unless nodes are shutting down
 	live      int       // the number of live nodes
@@ -41,8 +41,8 @@ type faults struct {
 const onDemandFrom = 2049
 
 // linkBreak is a change that loses the packets in flight on certain links, in one or both directions: a crash, a
-// restart, a reset, the beginning of a partition, or the beginning or end of a cut. A pause is recorded as a linkBreak
-// too, but loses no packets.
+// restart, a join, a reset, the beginning of a partition, or the beginning or end of a cut. A pause is recorded as a
+// linkBreak too, but loses no packets.
 type linkBreak struct {
 	at     uint32 // the breakCount just after the break began
 	kind   fault.ChangeKind
@@ -76,7 +76,7 @@ func (f *faults) prepare(s *simulation) {
 // hasFaults reports whether the run has any fault, past or future.
 func (s *simulation) hasFaults() bool { return s.faults.dead != nil }
 
-// down reports whether a node is dead.
+// down reports whether a node is dead, or has yet to join.
 func (f *faults) down(i uint32) bool { return f.dead != nil && f.dead[i] }
 
 // silent reports whether a node does nothing any more: it is dead, or it is paused and no change remains that could
@@ -184,7 +184,8 @@ func (f *faults) crash(c *fault.Change) {
 	f.notify(gossip.LinkDown, links)
 }
 
-func (f *faults) restart(c *fault.Change) {
+// bringUp starts nodes that are down, with an empty state. kind is trace.Restarted or trace.Joined.
+func (f *faults) bringUp(c *fault.Change, kind trace.RecordKind) {
 	b := f.breakLinks(c)
 	for _, id := range c.Nodes {
 		f.dead[id-1] = false
@@ -195,7 +196,7 @@ func (f *faults) restart(c *fault.Change) {
 
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
-		f.sim.observe(trace.Restarted, i, 0, nil)
+		f.sim.observe(kind, i, 0, nil)
 
 		load := f.sim.nodes[i].DriverCount // the load of a node counts across its restarts; see load.go
 		if err := f.sim.create(int(i)); err != nil {
@@ -214,7 +215,7 @@ func (f *faults) restart(c *fault.Change) {
 	f.notify(gossip.LinkUp, f.linksToRestore(linkBreaks{b}))
 }
 
-// downLinks lists the links that a restarted node with static peers cannot open. The node must be told of them,
+// downLinks lists the links that a starting node with static peers cannot open. The node must be told of them,
 // because a new core assumes that all its links are up.
 func (f *faults) downLinks(i uint32) (down []linkEnd) {
 	if !f.standingLinks || f.sim.members.on {

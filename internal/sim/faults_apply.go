@@ -5,6 +5,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 )
 
 // apply makes the next change of the timeline.
@@ -61,7 +62,9 @@ func (f *faults) applyTogether(changes []*fault.Change) {
 	case fault.Down:
 		f.crash(withNodesOfAll(changes))
 	case fault.Up:
-		f.restart(withNodesOfAll(changes))
+		f.bringUp(withNodesOfAll(changes), trace.Restarted)
+	case fault.Join:
+		f.join(withNodesOfAll(changes))
 	case fault.Split:
 		f.notify(gossip.LinkDown, separated)
 	case fault.SplitEnd:

@@ -48,23 +48,29 @@ func newMembers(cfg Config) members {
 	}
 }
 
-// contactsOf returns the contacts that the node with index i gets when it starts. Usually these are its neighbors in
-// the graph. In two cases, a founder gets all founders instead, and a newcomer gets all nodes (see Config.Newcomers):
+// contactsOf returns the contacts that the node with index i gets when it starts. With static peers, these are its
+// neighbors in the graph. With a membership, they never include an absent node:
 //
-//   - The membership has a full view.
-//   - The node has a membership and restarts. Its neighbors may be dead, so it gets more contacts, as a real process
-//     does.
+//   - A node that joins gets the seeds.
+//   - A node that restarts gets all nodes, as a real process does, because its neighbors may be dead.
+//   - A founder gets all founders if the membership has a full view, and otherwise its neighbors.
 func (s *simulation) contactsOf(i int) gossip.Peers {
-	isRestart := s.faults.breakCount > 0 // the first start of every node precedes the first break
-	needsAll := s.members.on && (s.cfg.Protocol.Membership().FullView || isRestart)
-	if !needsAll {
+	if !s.members.on {
 		return s.peers.of(i)
 	}
 
-	if founders := s.n - s.cfg.Newcomers; i < founders {
-		return &completePeers{self: int32(i), n: int32(founders)}
+	isRestart := s.faults.breakCount > 0 // the first start of every founder precedes the first break
+	needsAll := s.cfg.Protocol.Membership().FullView || isRestart
+	hasJoins := s.joins.newcomers != nil
+	switch {
+	case s.joins.isAbsent(i):
+		return othersAmong(s.joins.seeds, i)
+	case hasJoins && (needsAll || s.peers.isComplete):
+		return othersAmong(s.joins.present, i)
+	case needsAll:
+		return &completePeers{self: int32(i), n: int32(s.n)}
 	}
-	return &completePeers{self: int32(i), n: int32(s.n)}
+	return s.contactsOfFounder(i)
 }
 
 // reportFailedLinks tells a node of the links that failed in its last step.
@@ -159,7 +165,7 @@ func (s *simulation) membersAreDone() bool {
 
 	// Give up after a long time without a delivery or a fault, unless a slow mechanism is still at work.
 	timeout := maxIdlePeriods * max(period, int64(RoundLength(s.cfg.Protocol)), int64(time.Second))
-	if s.now-s.lastDeliveryOrFault() < timeout || s.timersWillSpread() || s.willDetect() {
+	if s.now-s.lastDeliveryOrFault() < timeout || s.timersWillSpread() || s.willDetect() || s.willMeetNewcomers() {
 		return false
 	}
 	awaitsRepair := !hasSpread && s.willRepair()
@@ -186,7 +192,7 @@ func (s *simulation) timersWillSpread() bool {
 	return s.cfg.Protocol.Info().Waits && s.active.count > 0 && !s.noneReachable()
 }
 
-// hasRecovered reports whether the nodes know correctly which members are reachable, and have found each other again.
+// hasRecovered reports whether the nodes know correctly which members are reachable, and have found each other.
 func (s *simulation) hasRecovered() bool {
 	if len(s.cfg.Faults) == 0 {
 		return true
@@ -204,7 +210,7 @@ func (s *simulation) hasRecovered() bool {
 		// A full view must list a member as gone if and only if the member is away.
 		return fullView && isAway != m.State.Gone()
 	}
-	if s.anyMember(isWrong) {
+	if s.anyMember(isWrong) || !s.newcomersHaveJoined() {
 		return false
 	}
 

@@ -23,7 +23,7 @@ func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) boo
 			continue
 		}
 
-		needsFullSearch := !fullView || s.hasRestarted(i) || s.isSplitOff(i)
+		needsFullSearch := !fullView || s.hasStartedLate(i) || s.isSplitOff(i)
 		if needsFullSearch {
 			for m := range s.nodes[i].Members() {
 				if matches(i, m) {
@@ -43,12 +43,12 @@ func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) boo
 }
 
 // possiblyAwayOrGone returns the candidates of anyMember: the members that may be away from a node, or that the node
-// may list as gone. The list is complete only for a node that has neither restarted nor been split off. Such a node
-// started with all founders listed as alive. If it lists a founder as gone, some node has declared that founder gone,
-// and so the founder is in members.declaredGone.
+// may list as gone. The list is complete only for a founder that has neither restarted nor been split off. Such a
+// node started with all founders listed as alive. If it lists a founder as gone, some node has declared that founder
+// gone, and so the founder is in members.declaredGone.
 func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
-		isNewcomer := int(i) >= s.n-s.cfg.Newcomers
+		isNewcomer := isListed(s.joins.newcomers, int(i+1))
 		mayBeAway := s.faults.silent(i) || s.isSplitOff(i)
 		if mayBeAway || isNewcomer || s.members.declaredGone.has(int(i+1)) {
 			ids = append(ids, gossip.NodeID(i+1))
@@ -57,7 +57,8 @@ func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
 	return ids
 }
 
-func (s *simulation) hasRestarted(i uint32) bool {
+// hasStartedLate reports whether a node has restarted or joined.
+func (s *simulation) hasStartedLate(i uint32) bool {
 	return s.faults.startedAt != nil && s.faults.startedAt[i] > 0
 }
 

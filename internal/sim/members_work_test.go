@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/swim"
@@ -101,7 +103,12 @@ func TestAnyMemberSkipsNoneThatIsAwayOrGone(t *testing.T) {
 		for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 			w, timers := NewWorker(), 0
 			cfg := stretchedStorm(t, over(t, membership, "", ""), uint64(seed))
-			cfg.Newcomers = seed % 2
+			if seed%2 == 1 { // one more node joins during the storm
+				cfg.Graph = graph(t, "line", 13, uint64(seed))
+				middle := len(cfg.Faults) / 2
+				join := fault.Change{At: cfg.Faults[middle].At, Kind: fault.Join, Number: 1000, Nodes: []int{13}}
+				cfg.Faults = slices.Insert(cfg.Faults, middle, join)
+			}
 			cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 				if r.Kind != trace.TimerFired {
 					return

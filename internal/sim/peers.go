@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math/rand/v2"
+	"slices"
 
 	"gossip/internal/core/gossip"
 	"gossip/topology"
@@ -26,6 +27,30 @@ func (p *completePeers) At(k int) gossip.NodeID {
 		return gossip.NodeID(k + 1) // the ID of index k
 	}
 	return gossip.NodeID(k + 2) // the ID of index k+1, which skips the node itself
+}
+
+// otherPeers are the nodes of a list, except the one at a position. Many nodes can share the list.
+type otherPeers struct {
+	ids     gossip.PeerList
+	skipped int
+}
+
+// othersAmong returns the nodes of an ascending list, except the node with index i.
+func othersAmong(ids gossip.PeerList, i int) gossip.Peers {
+	position, isListed := slices.BinarySearch(ids, gossip.NodeID(i+1))
+	if !isListed {
+		return &ids
+	}
+	return &otherPeers{ids: ids, skipped: position}
+}
+
+func (p *otherPeers) Len() int { return len(p.ids) - 1 }
+
+func (p *otherPeers) At(k int) gossip.NodeID {
+	if k < p.skipped {
+		return p.ids[k]
+	}
+	return p.ids[k+1]
 }
 
 // dialedPeers are the neighbors of a node. They also implement gossip.Dialer.

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// This file has the parts of a run that concern a membership with a token ring: nodes that join it, and evictions.
+// This file has the parts of a run that concern a membership with a token ring: evictions.
 
 // Eviction is a client's request that a node release the tokens of a member; see gossip.Evict.
 type Eviction struct {
@@ -16,13 +16,8 @@ type Eviction struct {
 	Node, Member int
 }
 
-// validateRing checks Config.Newcomers and Config.Evictions.
-func (c Config) validateRing() error {
+func (c Config) validateEvictions() error {
 	n := c.Graph.Len()
-	if c.Newcomers < 0 || c.Newcomers >= n {
-		return fmt.Errorf("%d of %d nodes cannot be newcomers", c.Newcomers, n)
-	}
-
 	if len(c.Evictions) > 0 && !c.Protocol.Membership().KeepsTokens() {
 		return errors.New("evictions need a membership with tokens")
 	}

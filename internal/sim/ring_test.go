@@ -12,8 +12,8 @@ import (
 )
 
 func TestNewcomersAndEvictionsChangeTheRing(t *testing.T) {
-	cfg := withFaults(t, over(t, "phi", "", ""), "line", 4, 1, "crash 3,4")
-	cfg.Settle, cfg.Until, cfg.Newcomers = new(time.Duration), 10*time.Second, 1
+	cfg := withFaults(t, over(t, "phi", "", ""), "line", 4, 1, "crash 3", "join 4 at 1h")
+	cfg.Settle, cfg.Until = new(time.Duration), 10*time.Second
 	owners := func() []gossip.NodeID {
 		w := NewWorker()
 		_, err := w.Run(t.Context(), cfg)

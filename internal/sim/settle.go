@@ -34,7 +34,7 @@ func (s *simulation) settle(ctx context.Context) error {
 		s.stepAll(ctx, gossip.Join)
 	}
 	if protocol.Settle() > 0 {
-		s.stepAll(ctx, gossip.Start)
+		s.startFounders(ctx)
 	}
 	s.runNodesUntil(ctx, length/2)
 
@@ -52,18 +52,37 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.tally.prepare(s)
 	s.members.detection.endSettling()
 	for i := range uint32(s.n) {
-		s.observeView(i)
+		if !s.faults.down(i) {
+			s.observeView(i)
+		}
 	}
 	return ctx.Err()
 }
 
-// stepAll gives every node an event, unless the context ends.
+// startFounders starts the protocol on all nodes that are not absent. A new core assumes that all its links are up, so
+// it is told of those to absent nodes. The trace has no record of that, because these links were never up.
+func (s *simulation) startFounders(ctx context.Context) {
+	s.stepAll(ctx, gossip.Start)
+
+	for _, id := range s.joins.present {
+		if ctx.Err() != nil {
+			return
+		}
+		for _, end := range s.faults.downLinks(uint32(id - 1)) {
+			s.step(end.node, gossip.Event{Kind: gossip.LinkDown, Peer: gossip.NodeID(end.peer + 1)})
+		}
+	}
+}
+
+// stepAll gives an event to every node that is not absent, unless the context ends.
 func (s *simulation) stepAll(ctx context.Context, kind gossip.EventKind) {
 	for i := range uint32(s.n) {
 		if i%contextCheckEvery == 0 && ctx.Err() != nil {
 			return
 		}
-		s.step(i, gossip.Event{Kind: kind})
+		if !s.faults.down(i) {
+			s.step(i, gossip.Event{Kind: kind})
+		}
 	}
 }
 

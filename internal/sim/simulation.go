@@ -31,6 +31,7 @@ type simulation struct {
 	batches       batches
 	processing    processing
 	faults        faults
+	joins         joins
 	audience      audience
 	tally         tally
 
@@ -96,6 +97,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 
 	s.faults.prepare(s)
 	s.audience.prepare(cfg)
+	s.prepareJoins()
 	s.liars.prepare(cfg)
 	s.tally.prepare(s)
 
@@ -217,7 +219,7 @@ func (s *simulation) create(i int) error {
 }
 
 // start runs the settle time, if there is one, and then schedules the faults and the requests of the clients. Finally
-// it starts the protocol on all nodes, except for a protocol that needs to settle: settle has started such a protocol.
+// it starts the protocol on the founders, except for a protocol that needs to settle: settle has started such a protocol.
 func (s *simulation) start(ctx context.Context) error {
 	startsEarly := s.cfg.Protocol.Settle() > 0
 	if s.members.on || startsEarly {
@@ -242,8 +244,9 @@ func (s *simulation) start(ctx context.Context) error {
 	}
 
 	if !startsEarly {
-		s.stepAll(ctx, gossip.Start)
+		s.startFounders(ctx)
 	}
+	s.observeAbsent()
 	return ctx.Err()
 }
 

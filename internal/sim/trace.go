@@ -16,6 +16,9 @@ func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 	h.Compress = cfg.Compress
 	h.Messages = len(cfg.Messages)
 	h.Faults = len(cfg.Faults)
+	if cfg.Faults.Newcomers() != nil {
+		h.Format = trace.FormatWithJoins
+	}
 	h.Byzantine = cfg.Byzantine()
 	h.Topic = cfg.Topic
 	h.Subscribers = cfg.Subscribers

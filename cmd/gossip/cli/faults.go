@@ -153,6 +153,10 @@ func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, er
 	if err != nil {
 		return nil, err
 	}
+	if f.IsJoin() {
+		return nil, problem.Usagef("fault %q: the nodes of a running network have joined already", phrase).
+			WithHint("gossip add-node starts a new node; gossip simulate supports the fault join")
+	}
 	return fault.Plan{f.TypedAs(phrase)}, nil
 }
 

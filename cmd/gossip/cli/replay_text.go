@@ -24,7 +24,8 @@ type replayTally struct {
 
 	message int                    // the number of the tracked message
 	holders map[gossip.NodeID]bool // the live nodes that have the tracked message
-	crashed map[gossip.NodeID]bool // the nodes that are down
+	crashed map[gossip.NodeID]bool // the nodes that are down after a crash
+	absent  map[gossip.NodeID]bool // the nodes that have yet to join
 	changed map[gossip.NodeID]bool // true for a holder whose copy of the tracked message has a corrupted text
 
 	uncounted map[gossip.NodeID]bool // the nodes that coverage leaves out: Byzantine nodes and non-subscribers
@@ -41,6 +42,7 @@ func newReplayTally(message int, h *trace.Header) *replayTally {
 		message:   message,
 		holders:   make(map[gossip.NodeID]bool),
 		crashed:   make(map[gossip.NodeID]bool),
+		absent:    make(map[gossip.NodeID]bool),
 		changed:   make(map[gossip.NodeID]bool),
 		uncounted: uncounted,
 	}
@@ -71,6 +73,10 @@ func (t *replayTally) add(r *trace.ParsedRecord) {
 		delete(t.holders, r.Node)
 	case trace.Restarted:
 		delete(t.crashed, r.Node)
+	case trace.Absent:
+		t.absent[r.Node] = true
+	case trace.Joined:
+		delete(t.absent, r.Node)
 	}
 }
 
@@ -89,6 +95,9 @@ func (t *replayTally) table(h *trace.Header, end *trace.Footer) *text.Table {
 
 	if len(t.crashed) > 0 {
 		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
+	}
+	if len(t.absent) > 0 {
+		table.Row("absent", text.Thousands(len(t.absent))+" at the end")
 	}
 	if len(h.Byzantine) > 0 {
 		table.Row("Byzantine", text.Count(len(h.Byzantine), "node")+", not counted")
@@ -114,9 +123,11 @@ func (t *replayTally) packets() string {
 // coverage says how many of the live nodes have the tracked message.
 func (t *replayTally) coverage(h *trace.Header) string {
 	live := h.NumNodes - len(t.uncounted)
-	for id := range t.crashed {
-		if !t.uncounted[id] {
-			live--
+	for _, down := range []map[gossip.NodeID]bool{t.crashed, t.absent} {
+		for id := range down {
+			if !t.uncounted[id] {
+				live--
+			}
 		}
 	}
 
@@ -201,6 +212,10 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 		return fmt.Sprintf("node %s crashes", node)
 	case trace.Restarted:
 		return fmt.Sprintf("node %s restarts", node)
+	case trace.Absent:
+		return fmt.Sprintf("node %s is absent", node)
+	case trace.Joined:
+		return fmt.Sprintf("node %s joins", node)
 	}
 	return r.Kind.String()
 }

@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/text"
 )
 
-// This file has the functions for Kind.changes and Kind.check. Others are in cut.go, byzantine.go and lie.go.
+// This file has the functions for Kind.changes and Kind.check. Others are in cut.go, join.go, byzantine.go and lie.go.
 
 func crash(f Fault, net *network) ([]Change, error) {
 	net.anyCrash = true
@@ -36,8 +36,11 @@ func restart(f Fault, net *network) ([]Change, error) {
 
 	if !net.anyDrawnCrash {
 		for _, id := range f.targets[0].ids() {
-			if net.state[id-1] == neverCrashed {
+			switch net.state[id-1] {
+			case neverCrashed:
 				return nil, refuse(hint, "node %d is alive at %s", id, f.clock.Format(f.from))
+			case absent:
+				return nil, refuse(hint, "node %d has not joined by %s", id, f.clock.Format(f.from))
 			}
 		}
 	}

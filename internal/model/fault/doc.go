@@ -19,6 +19,8 @@
 //
 // The faults drop, corrupt and lie make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
 //
+// The nodes of the fault join are absent from the start until they join. Timeline.Newcomers lists these nodes.
+//
 // A fault may touch nothing, such as a cut between nodes without a link. Plan.WhyIdle says why, from the timeline and
 // from what a Watch has seen of the run.
 //

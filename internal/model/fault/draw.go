@@ -14,7 +14,9 @@ import (
 type network struct {
 	size  int     // the number of nodes
 	alive int     // the number of live nodes
-	state []int32 // the state of each node, by ID - 1: neverCrashed, restarted, or a result of crashedBy
+	state []int32 // the state of each node, by ID - 1: neverCrashed, restarted, absent, or a result of crashedBy
+
+	absent int // the number of nodes that have yet to join
 
 	applied   Timeline // the changes that have been applied
 	scheduled []Change // the changes that faults have scheduled, ascending by time
@@ -28,17 +30,18 @@ type network struct {
 	attacked []int   // see Plan.Attacked
 
 	// firstChange has the change that began each fault, by the number of the fault. If the fault repeats, its later
-	// occurrences take their nodes from this change.
+	// occurrences take their nodes from this change. A join has its change in advance; see chooseNewcomers.
 	firstChange map[int]Change
 
 	anyCrash      bool // an earlier fault was a crash
 	anyDrawnCrash bool // an earlier crash drew its nodes
 }
 
-// The values of network.state for live nodes.
+// The values of network.state for nodes that are not crashed.
 const (
 	neverCrashed = 0
 	restarted    = -1
+	absent       = -2 // the node has yet to join
 )
 
 // crashedBy returns the value of network.state for a node that the fault with the given number has crashed. It is
@@ -87,6 +90,12 @@ func (net *network) apply(c Change) {
 			net.state[id-1] = restarted
 		}
 		net.alive += len(c.Nodes)
+	case Join:
+		for _, id := range c.Nodes {
+			net.state[id-1] = neverCrashed
+		}
+		net.alive += len(c.Nodes)
+		net.absent -= len(c.Nodes)
 	}
 }
 
@@ -106,7 +115,7 @@ type candidates uint8
 const (
 	liveIfDrawn   candidates = iota // a draw chooses only live nodes, but IDs, "all" and "rest" include crashed nodes
 	live                            // only live nodes
-	crashed                         // only nodes that are down
+	crashed                         // only nodes that are down after a crash
 	liveOrCrashed                   // all nodes, even in a draw
 )
 
@@ -168,12 +177,13 @@ func (net *network) isAmong(id int, from candidates) bool {
 	case liveOrCrashed:
 		return true
 	case crashed:
-		return net.isDown(id)
+		return net.state[id-1] > 0
 	}
 	return !net.isDown(id)
 }
 
-func (net *network) isDown(id int) bool { return net.state[id-1] > 0 }
+// isDown reports whether a node is crashed or absent.
+func (net *network) isDown(id int) bool { return net.state[id-1] > 0 || net.state[id-1] == absent }
 
 // exclude keeps nodes out of later draws of the same fault.
 func (net *network) exclude(ids []int) {
@@ -188,7 +198,7 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 	total := net.alive // the number of nodes to which a percentage refers
 	switch from {
 	case crashed:
-		total = net.size - net.alive
+		total = net.size - net.alive - net.absent
 	case liveOrCrashed:
 		total = net.size
 	}

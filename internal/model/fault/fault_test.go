@@ -120,7 +120,7 @@ func TestParseRefuses(t *testing.T) {
 		{"letters swapped", "partiton 1..3 from 2s", Clock{}, `no fault "partiton"`,
 			`did you mean "partition"?`},
 		{"unknown word", "flood 3 at 2s", Clock{}, `no fault "flood"`,
-			"crash, leave, restart, churn, pause, lag, partition, cut, slow, reset"},
+			"crash, leave, restart, join, churn, pause, lag, partition, cut, slow, reset"},
 		{"two faults", "crash 3 at 2s; restart 3 at 3s", Clock{}, "more than one fault",
 			"each fault separately"},
 		{"no nodes", "crash at 2s", Clock{}, "crash needs target nodes", "crash NODES at TIME"},

@@ -19,6 +19,7 @@ const (
 	NeutralAmount Idleness = noEffect + `the value after "by" changes nothing`
 	NoneDown      Idleness = noEffect + "none of its nodes is down"
 	AlreadyDown   Idleness = noEffect + "its nodes are down already"
+	NoneLive      Idleness = noEffect + "its nodes are down or have not joined yet"
 	NoneToDraw    Idleness = noEffect + "too few nodes are left to draw one"
 	EmptySide     Idleness = noEffect + "no node is left for one of its sides"
 	NoLink        Idleness = noEffect + "it covers no link of the topology"
@@ -29,6 +30,7 @@ const (
 // The reasons that only a run shows; see Watch.
 const (
 	AfterEnd        Idleness = noEffect + "it begins after the run has ended"
+	NeverJoins      Idleness = "only keeps its nodes absent, because the run ends before they join"
 	AfterLastPacket Idleness = "affects no packet, because it begins after the messages have spread"
 	OnlyCounts      Idleness = "only changes which nodes are counted, because it begins after the messages have spread"
 	NoPacket        Idleness = "affects no packet, because none takes its links while it lasts"
@@ -54,6 +56,9 @@ func (p Plan) WhyIdle(line Timeline, s Scene, observed map[int]Idleness) map[int
 		reason := cmp.Or(f.WhyIdle(own, s), observed[number])
 		if reason == "" {
 			continue
+		}
+		if reason == AlreadyDown && p.Has(Join) {
+			reason = NoneLive
 		}
 
 		if reasons == nil {

@@ -87,10 +87,11 @@ const (
 	Lie                              // Nodes have the conduct gossip.Lies, also after a restart, and claim Value
 	Lose                             // Percent of the packets from Nodes to Others are lost; if IsOnUDP, only datagrams
 	Lag                              // Nodes get all packets later by Delay
+	Join                             // Nodes start for the first time; they have been absent since the start
 )
 
-// Outages returns the changes that stop nodes or links.
-func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause} }
+// Outages returns the changes of the faults in which nodes or links do not work for some time.
+func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause, Join} }
 
 // Fault returns the name of the kind of fault that begins with a change of kind k, or "" if there is none.
 func (k ChangeKind) Fault() string {
@@ -107,6 +108,7 @@ func (k ChangeKind) Fault() string {
 		Lie:     "lie",
 		Lose:    "cut",
 		Lag:     "lag",
+		Join:    "join",
 	}
 	return names[k]
 }
@@ -171,6 +173,16 @@ func Kinds() []Kind {
 			Examples: []string{"restart 3,7 at 9s", "restart all at 9s"},
 			aliases:  []string{"recover", "start", "revive", "up", "rejoin", "reboot"},
 			changes:  restart,
+		},
+		{
+			Name:     "join",
+			Synopsis: "join NODES at TIME",
+			Doc: "The nodes are absent until then, and no other node knows them. With a membership, they start " +
+				"with up to 3 live nodes as seeds; with static peers, their links come up. A percentage refers " +
+				"to all nodes. Only for simulations; a running network has gossip add-node.",
+			Examples: []string{"join 48 nodes at 0s", "join 10% at 5s"},
+			aliases:  []string{"add", "arrive", "enter", "bootstrap", "grow"},
+			changes:  join,
 		},
 		{
 			Name:     "churn",

@@ -16,8 +16,8 @@ import (
 type Plan []Fault
 
 // Timeline is a list of changes, ascending by time. Among changes with equal times, ends come before beginnings, and
-// otherwise the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that are down. A
-// change without an end lasts until the end of the run.
+// otherwise the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that have crashed. The
+// nodes of a Join are down from the start. A change without an end lasts until the end of the run.
 type Timeline []Change
 
 // Change is one change of a network. The constants of ChangeKind say which fields each kind uses.
@@ -177,7 +177,7 @@ type Span struct {
 }
 
 // Spans returns the occurrences of the faults in the order of their beginnings. An occurrence without an end lasts
-// until the given time. A crash lasts until all its nodes are back, and a reset takes no time.
+// until the given time. A crash lasts until all its nodes are back, and a reset or a join takes no time.
 func (t Timeline) Spans(end time.Duration) (spans []Span) {
 	latest := make(map[int]int)    // the index of the latest span of each fault, by the number of the fault
 	crashOf := make(map[int]int)   // the index of the span that crashed each node, by node ID
@@ -200,7 +200,7 @@ func (t Timeline) Spans(end time.Duration) (spans []Span) {
 			}
 			stillDown[span] = len(c.Nodes)
 			spans = append(spans, Span{Change: c, Until: end})
-		case c.Kind == Reset:
+		case c.Kind == Reset, c.Kind == Join:
 			spans = append(spans, Span{Change: c, Until: c.At})
 		case c.Kind.End() != 0: // the beginning of any other fault
 			latest[c.Number] = len(spans)
@@ -231,6 +231,10 @@ func (p Plan) build(n int, seed uint64, spared ...int) (*network, error) {
 	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
 	net.anyCrash = hasEmptyCrash
 	net.anyDrawnCrash = hasEmptyCrash
+
+	if err := net.chooseNewcomers(p, seed); err != nil {
+		return nil, err
+	}
 
 	for _, s := range steps {
 		f := s.fault

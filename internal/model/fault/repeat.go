@@ -155,7 +155,7 @@ func (f Fault) occurrence(i int64) Fault {
 }
 
 // changesOf returns the changes of the occurrence f. number identifies the fault to which f belongs. Later occurrences
-// hit the nodes that the first occurrence drew, except in churn.
+// hit the nodes that the first occurrence drew, except in churn. A join keeps the nodes that chooseNewcomers drew.
 func (net *network) changesOf(f Fault, number int) ([]Change, error) {
 	kind := f.kind()
 	begin, hasOccurred := net.firstChange[number]

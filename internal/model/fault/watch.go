@@ -40,6 +40,9 @@ func (w *Watch) Apply(c *Change, isLate bool) {
 		w.begun = make(map[int]bool)
 	}
 	w.begun[c.Number] = true
+	if c.Kind == Join { // the absence of its nodes has had an effect
+		return
+	}
 
 	f := unmetFault{number: c.Number, kind: c.Kind, isActive: true, isLate: isLate, isOnUDP: c.IsOnUDP}
 	actsOnlyOnPackets := slices.Contains([]ChangeKind{Cut, Lose, Slow, Lag}, c.Kind)
@@ -105,7 +108,11 @@ func (w *Watch) Lose(from, to int) {
 func (w *Watch) Idle(line Timeline) map[int]Idleness {
 	reasons := make(map[int]Idleness)
 	for _, c := range line {
-		if !w.begun[c.Number] {
+		switch {
+		case w.begun[c.Number]:
+		case c.Kind == Join:
+			reasons[c.Number] = NeverJoins
+		default:
 			reasons[c.Number] = AfterEnd
 		}
 	}

@@ -14,8 +14,12 @@ import (
 	"gossip/topology"
 )
 
-// traceFormat is the version of the format.
-const traceFormat = "gossip-simulation-2"
+// The versions of the format. Only a trace that needs the later version has it, so that earlier releases can read all
+// other traces.
+const (
+	traceFormat     = "gossip-simulation-2"
+	FormatWithJoins = "gossip-simulation-3" // the trace may have the records Absent and Joined
+)
 
 // maxHeaderNames is the most bytes that the names of the nodes may take in a header. The whole header must fit into the
 // longest line that readers accept, and 1 MiB of that line is left for the other fields.
@@ -144,8 +148,9 @@ func Uncounted(n int, byzantine, subscribers []int) (ids []int) {
 func (h Header) check() error {
 	isUnknown := func(id int) bool { return id < 1 || id > h.NumNodes }
 	switch {
-	case h.Format != traceFormat:
-		return fmt.Errorf("unsupported format %.40q; this program reads %s", h.Format, traceFormat)
+	case h.Format != traceFormat && h.Format != FormatWithJoins:
+		return fmt.Errorf("unsupported format %.40q; this program reads %s and %s",
+			h.Format, traceFormat, FormatWithJoins)
 	case h.NumNodes < 1 || h.NumNodes > gossip.MaxNodeID:
 		return fmt.Errorf("num_nodes is %d, but must be from 1 to %d", h.NumNodes, gossip.MaxNodeID)
 	case h.Topology == "" || h.Protocol == "":

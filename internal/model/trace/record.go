@@ -38,6 +38,8 @@ const (
 	KeyChanged                           // Peer (0: a client) changed a key at Node to Value
 	ConductChanged                       // a fault, or its end, has given Node a Conduct
 	Replaced                             // Node replaced its text of a message with the text in Packet, from Peer
+	Absent                               // Node is not there at the start, and has yet to join
+	Joined                               // Node started for the first time, after it was absent
 )
 
 // Record is one event of a run. Only the fields that its RecordKind mentions are set.
@@ -77,6 +79,8 @@ var eventNames = [...]string{
 	KeyChanged:     "key",
 	ConductChanged: "conduct",
 	Replaced:       "replaced",
+	Absent:         "absent",
+	Joined:         "joined",
 }
 
 // String returns the name of the kind in a trace.

@@ -37,16 +37,15 @@ func ringTable(quick bool) Table {
 		Title: "Dynamo's ring: moved keys, loads and disagreement",
 		Source: "the formulas and their tolerances are our own derivation" + secondTargets +
 			"; rules from DeCandia et al., SOSP 2007, sections 4.2 and 4.3",
-		Setting: "n = 100 nodes with T tokens each, 16 unless stated, and preference lists of 3. Three things " +
-			"are not in the commands below: each run draws its own phi_token_seed; in the first series no node " +
-			"knows node 101 before it restarts, so that is a join; in the second, one random node evicts it " +
-			"after 5 s. Fractions of keys are exact sums over the rings that the simulated nodes hold; only " +
-			"hash mod n is computed without nodes, for 1,000 keys. A load is the fraction of keys that a node " +
-			"owns, divided by the mean",
+		Setting: "n = 100 nodes with T tokens each, 16 unless stated, and preference lists of 3. Two things " +
+			"are not in the commands below: each run draws its own phi_token_seed, and in the second series one " +
+			"random node evicts node 101 after 5 s. Fractions of keys are exact sums over the rings that the " +
+			"simulated nodes hold; only hash mod n is computed without nodes, for 1,000 keys. A load is the " +
+			"fraction of keys that a node owns, divided by the mean",
 		series: []series{{
-			args:    fmt.Sprintf("%s-n %d --fault 'crash %[2]d for %v' --until 17s", args, lastNode, ringChangeAt),
+			args:    fmt.Sprintf("%s-n %d --fault 'join %[2]d at %v' --until 17s", args, lastNode, ringChangeAt),
 			runs:    pick(quick, 10, 400),
-			measure: joinRun,
+			measure: changeRun,
 			points:  []point{joinPoint()},
 		}, {
 			args:    fmt.Sprintf("%s-n %d --fault 'crash %[2]d' --until 17s", args, lastNode),
@@ -184,12 +183,6 @@ func (c *ringChange) noteRing(id gossip.NodeID) ring.Ring {
 	return c.rings[digest]
 }
 
-// joinRun is changeRun for a join.
-func joinRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	cfg.Newcomers = 1 // no node knows lastNode at the start, so its restart is a join
-	return changeRun(ctx, w, cfg)
-}
-
 // removalRun is changeRun for a removal.
 func removalRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	evictor := 1 + int(cfg.Seed%ringNodes) // the ID of a random node
@@ -206,7 +199,7 @@ func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experime
 
 	c := &ringChange{
 		worker:  w,
-		isJoin:  cfg.Newcomers > 0,
+		isJoin:  cfg.Faults.Newcomers() != nil,
 		rings:   map[uint64]ring.Ring{},
 		learned: map[gossip.NodeID]time.Duration{},
 	}

@@ -53,6 +53,9 @@ func redrawCrashedOrigins(cfg *sim.Config) {
 	draws := rand.New(rand.NewPCG(cfg.Seed, originRedraws))
 	pending := cfg.Faults
 	isDown := make(map[int]bool)
+	for _, id := range cfg.Faults.Newcomers() {
+		isDown[id] = true
+	}
 	var live []int // the possible origins that are not down; nil until they are needed
 
 	for i := range cfg.Messages {
@@ -76,9 +79,9 @@ func redrawCrashedOrigins(cfg *sim.Config) {
 	}
 }
 
-// markDown applies a crash or a restart to isDown, which tells for each ID whether its node is down.
+// markDown applies a crash, a restart or a join to isDown, which tells for each ID whether its node is down.
 func markDown(isDown map[int]bool, c fault.Change) {
-	if c.Kind != fault.Down && c.Kind != fault.Up {
+	if c.Kind != fault.Down && c.Kind != fault.Up && c.Kind != fault.Join {
 		return
 	}
 	for _, id := range c.Nodes {

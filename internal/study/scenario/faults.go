@@ -166,6 +166,10 @@ func (s *Scenario) setFaults(setup *Setup, values Combination) error {
 			return problem.Usagef("the fault %q cannot be used with --synchronous", f).
 				WithHint("synchronous rounds do not model delays; omit the fault or --synchronous")
 		}
+		if f.IsJoin() && s.Command == settings.Run {
+			return problem.Usagef("fault %q: gossip run starts all its processes at once, so none can join", text).
+				WithHint("use gossip simulate, or gossip start-network and then gossip add-node")
+		}
 		setup.Faults = append(setup.Faults, f.TypedAs(text))
 	}
 	return checkFaults(setup.Faults, setup.Topology.N)

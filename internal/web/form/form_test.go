@@ -183,6 +183,7 @@ func TestFaultsFollowTheirGrammar(t *testing.T) {
 	assert.Equal(t, []string{
 		"crash {nodes} at {start} for {length}",
 		"leave {nodes} at {start} for {length}",
+		"join {nodes} at {start}",
 		"churn {nodes} every {length} from {start}", "pause {nodes} at {start} for {length}",
 		"lag {nodes} by 2s from {start} to {end}",
 		"partition {nodes} from {start} to {end}", "cut {nodes} -> all from {start} to {end}",

@@ -25,7 +25,7 @@ const maxPairedNodes = 64
 // never is the end of a fault that does not end.
 const never = math.MaxInt64
 
-// simulatedFault is a fault other than a crash.
+// simulatedFault is a fault other than a crash or a join.
 type simulatedFault struct {
 	Text  string `json:"text"`
 	From  int64  `json:"from"`
@@ -54,8 +54,8 @@ func (f *faultInspector) addTo(r *Recording) {
 	timeOf := func(at time.Duration) int64 { return recordingTime(at, f.round) }
 	r.addPartitions(f.faults, timeOf)
 
-	isCrash := func(s fault.Span) bool { return s.Kind == fault.Down } // crashes are in Recording.Changes
-	spans := slices.DeleteFunc(f.faults.Spans(never), isCrash)
+	isInChanges := func(s fault.Span) bool { return s.Kind == fault.Down || s.Kind == fault.Join }
+	spans := slices.DeleteFunc(f.faults.Spans(never), isInChanges)
 
 	cutLinks := 0
 	for _, span := range spans {

@@ -205,6 +205,11 @@ func (r *traceRecorder) add(record *trace.ParsedRecord) {
 		delete(r.held, node)
 		delete(r.delivered, node)
 		r.Changes.Add(node, noPeer, at, record.Kind == trace.Restarted)
+	case trace.Absent:
+		r.Newcomers = append(r.Newcomers, node)
+		r.Changes.Add(node, noPeer, at, false)
+	case trace.Joined:
+		r.Changes.Add(node, noPeer, at, true)
 	case trace.LinkWentDown, trace.LinkWentUp:
 		r.Changes.Add(node, peer, at, record.Kind == trace.LinkWentUp)
 	}

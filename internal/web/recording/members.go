@@ -122,8 +122,8 @@ func (m *Members) noteCause(record *trace.ParsedRecord) {
 	switch record.Kind {
 	case trace.Received:
 		m.sender = int(record.Peer) - 1
-	case trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown: // a step without a packet begins
-		m.sender = -1
+	case trace.TimerFired, trace.Published, trace.Restarted, trace.Joined, trace.LinkWentDown:
+		m.sender = -1 // a step without a packet begins
 	case trace.ViewChanged, trace.Crashed:
 		m.By = append(m.By, -1)
 	case trace.MemberChanged:

@@ -76,14 +76,14 @@ func (o *overlayInspector) inspect(record trace.Record, worker *sim.Worker) {
 	}
 
 	o.unread.advance(record, o.readAfter)
-	if record.Kind == trace.Crashed {
+	if record.Kind == trace.Crashed || record.Kind == trace.Absent {
 		o.setEager(record.Node, record.At, nil)
 	}
 }
 
 // readAfter reads the eager peers of a node that has handled an event.
 func (o *overlayInspector) readAfter(event trace.Record) {
-	hasNewPeers := event.Kind == trace.ViewChanged || event.Kind == trace.Restarted
+	hasNewPeers := event.Kind == trace.ViewChanged || event.Kind == trace.Restarted || event.Kind == trace.Joined
 	o.read(event.Node, event.At, hasNewPeers)
 }
 

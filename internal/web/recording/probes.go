@@ -88,7 +88,8 @@ func newProbeLog(kinds gossip.Detector, timeout int64) *probeLog {
 func (l *probeLog) add(record *trace.ParsedRecord, at int64) {
 	node, peer := int(record.Node)-1, int(record.Peer)-1
 	switch record.Kind {
-	case trace.Received, trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown: // a new step begins
+	case trace.Received, trace.TimerFired, trace.Published, trace.Restarted, trace.Joined, trace.LinkWentDown:
+		// A new step begins.
 		l.cause = nil
 		l.indirect = nil
 	case trace.Crashed:

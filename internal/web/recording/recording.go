@@ -38,6 +38,9 @@ type Recording struct {
 	Deliveries Deliveries `json:"deliveries"`
 	Changes    Changes    `json:"changes"`
 
+	// Newcomers lists the nodes that are absent at the start. In Changes, they are down until they join.
+	Newcomers []int `json:"newcomers,omitempty"`
+
 	// Members is nil for a static network. With a membership, Edges serves only to place the nodes.
 	Members *Members `json:"members,omitempty"`
 	Overlay *overlay `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links

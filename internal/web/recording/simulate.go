@@ -51,7 +51,7 @@ func (u *unreadEvent) advance(record trace.Record, read func(event trace.Record)
 	u.flush(read)
 	switch record.Kind {
 	case trace.Sent, trace.Doubled, trace.Lost, trace.Delivered: // these follow an event, and change no node
-	case trace.Crashed: // there is no node to read
+	case trace.Crashed, trace.Absent: // there is no node to read
 	default:
 		*u = unreadEvent(record)
 	}

@@ -66,7 +66,7 @@ func (s *stateInspector) inspect(record trace.Record, worker *sim.Worker) {
 	}
 
 	s.unread.advance(record, s.read)
-	if record.Kind == trace.Crashed {
+	if record.Kind == trace.Crashed || record.Kind == trace.Absent {
 		s.set(record, protocol.State{})
 	}
 }

@@ -71,7 +71,7 @@ export function paintWaitingNodes(c, view) {
     discs(waiting, radius * 0.86 - Math.max(1, radius * 0.06));
   }
   paintLabels(c, view, nodes, waitingText);
-  paintCrashedNodes(c, view, [...down]);
+  paintCrashedNodes(c, view, recording.crashed(view.time)); // absent nodes are not painted
 }
 
 /**

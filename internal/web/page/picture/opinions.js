@@ -46,7 +46,7 @@ export function paintOpinions(c, view) {
   }
   if (detection) {
     const paused = detection.paused(view.time);
-    const failed = [...view.recording.down(view.time), ...paused];
+    const failed = [...view.recording.crashed(view.time), ...paused];
     const few = failed.length <= maxLocators ? failed : [];
     paintPauses(c, view, paused);
     detection.phi.forEach((_, node) => paintPhi(c, view, node, node === view.chosen || few.includes(node)));

@@ -49,8 +49,9 @@ export class Detection {
     const { members, members: { probes, phi }, round } = recording;
     this.recording = recording;
     const crashes = [...recording.crashes.values()].flat();
-    this.crashTimes = crashes.map(({ from }) => from).sort(ascending);
-    this.restartTimes = crashes.map(({ to }) => to).sort(ascending);
+    const downtimes = [...recording.downtimes.values()].flat();
+    this.downTimes = downtimes.map(({ from }) => from).sort(ascending);
+    this.upTimes = downtimes.map(({ to }) => to).sort(ascending);
     this.opinions = members.history();
     this.times = this.opinions.map(({ at }) => at);
     this.#findEpisodes(crashes.toSorted((a, b) => a.from - b.from));
@@ -190,7 +191,7 @@ export class Detection {
    * @returns {boolean}
    */
   isDown(node, t) {
-    return this.recording.crashes.get(node)?.some(({ from, to }) => from <= t && t < to) ?? false;
+    return this.recording.downtimes.get(node)?.some(({ from, to }) => from <= t && t < to) ?? false;
   }
 
   /**
@@ -205,10 +206,10 @@ export class Detection {
 
   /**
    * @param {number} t
-   * @returns {number} how many nodes have not crashed, or have restarted
+   * @returns {number} how many nodes are neither crashed nor absent
    */
   live(t) {
-    return this.recording.n - countUntil(this.crashTimes, t) + countUntil(this.restartTimes, t);
+    return this.recording.n - countUntil(this.downTimes, t) + countUntil(this.upTimes, t);
   }
 
   /**

@@ -18,6 +18,7 @@
 
 const faultLabels = { // of the beginning and of the end
   crash: ['Crash', 'Restart'],
+  absence: ['Absent', 'Join'],
   partition: ['Partition', 'Partition ends'],
   pause: ['Pause', 'Pause ends'],
   link: ['Links down', 'Links up'],
@@ -29,7 +30,7 @@ const faultLabels = { // of the beginning and of the end
  * @returns {FaultSpan[]} one that never ends lasts until Infinity
  */
 export function faultSpans(recording) {
-  const { outages, members, judged, partitions } = /** @type {AnyRecording} */ (recording);
+  const { outages, absences, members, judged, partitions } = /** @type {AnyRecording} */ (recording);
   const spanOf = (kind) => ({ from, to = Infinity }) => ({ kind, from, to });
   /** @type {FaultSpan[]} */
   const declared = judged?.faults.map(({ text, from, until }) =>
@@ -39,8 +40,10 @@ export function faultSpans(recording) {
   const crashes = outages.filter(({ peer }) => peer < 0);
   // Links also go down because of the other faults.
   const explained = new Set([...declared, ...crashes].map(({ from }) => from));
-  for (const { peer, from, to } of outages.filter((outage) => outage.peer < 0 || !explained.has(outage.from))) {
-    const kind = peer < 0 ? 'crash' : 'link';
+  for (const outage of outages.filter(({ peer, from }) => peer < 0 || !explained.has(from))) {
+    const { peer, from, to } = outage;
+    const kindOfNode = absences.has(outage) ? 'absence' : 'crash';
+    const kind = peer < 0 ? kindOfNode : 'link';
     spans.set(`${kind} ${from} ${to}`, { kind, from, to });
   }
   return [...spans.values()].sort((a, b) => a.from - b.from);
@@ -56,7 +59,10 @@ export function milestones({ recording, all }) {
   for (const [kind, [{ from, to }, ...later]] of Map.groupBy(faultSpans(recording), (span) => span.kind)) {
     const [begins, ends] = faultLabels[kind];
     const label = later.some((span) => span.from > from) ? `First ${begins.toLowerCase()}` : begins;
-    list.push({ at: from, label, kind: 'fault', rank: 0 }, { at: to, label: ends, kind: 'repair', rank: 2 });
+    if (kind !== 'absence' || to > from) { // nodes that join at the start are never seen absent
+      list.push({ at: from, label, kind: 'fault', rank: 0 });
+    }
+    list.push({ at: to, label: ends, kind: 'repair', rank: 2 });
   }
   const isAlone = !recording.detection?.lead;
   list.push({ at: all, label: 'All reached', kind: 'spread', rank: isAlone ? 1 : 5 });

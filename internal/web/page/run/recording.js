@@ -34,6 +34,8 @@ export class Recording {
   states;
   /** @type {{text: string, from: number, to?: number, nodes?: number[], cut?: number[]}[] | undefined} see faults.go */
   fault_spans;
+  /** @type {number[]} the nodes that are absent at the start */
+  newcomers = [];
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -44,7 +46,11 @@ export class Recording {
     this.deliveries = withoutNulls(data.deliveries);
     this.outages = [...listOutages(withoutNulls(data.changes)), ...(data.fault_spans ?? []).flatMap(cutLinks)]
       .sort((a, b) => a.from - b.from);
-    this.crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
+    this.downtimes = Map.groupBy(this.outages.filter(isOfNode), (outage) => outage.node);
+    /** The first downtime of each newcomer, which ends when it joins. */
+    this.absences = new Set(this.newcomers.map((node) => this.downtimes.get(node)[0]));
+    const crashes = this.outages.filter((outage) => isOfNode(outage) && !this.absences.has(outage));
+    this.crashes = Map.groupBy(crashes, (outage) => outage.node);
     this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
     const { start, end } = this.packets;
     /** @type {number[]} by packet */
@@ -185,13 +191,19 @@ export class Recording {
     return shown;
   }
 
+  // down lists the nodes that are crashed or absent.
   down(t) {
-    return this.#outagesAt(t).filter(isCrash).map(({ node }) => node);
+    return this.#outagesAt(t).filter(isOfNode).map(({ node }) => node);
+  }
+
+  crashed(t) {
+    return this.#outagesAt(t).filter((outage) => isOfNode(outage) && !this.absences.has(outage))
+      .map(({ node }) => node);
   }
 
   // brokenLinks lists both ends of each, and whether it is broken only from the first to the second.
   brokenLinks(t) {
-    return this.#outagesAt(t).filter((outage) => !isCrash(outage))
+    return this.#outagesAt(t).filter((outage) => !isOfNode(outage))
       .map(({ node, peer, oneWay }) => [node, peer, oneWay]);
   }
 
@@ -205,7 +217,7 @@ export function range(begin, end) {
   return Array.from({ length: end - begin }, (_, i) => begin + i);
 }
 
-const isCrash = (outage) => outage.peer < 0;
+const isOfNode = (outage) => outage.peer < 0;
 
 function withoutNulls(lists) {
   return Object.fromEntries(Object.entries(lists).map(([name, list]) => [name, list ?? []]));

@@ -34,8 +34,8 @@ export function eventsOf(recording, node) {
  */
 function linesOf(recording, node) {
   const faults = bandsOf(recording).filter(({ nodes }) => nodes?.includes(node)).flatMap(({ from, to, text }) => [
-    { at: from, text: text === 'crash' ? 'crashes' : `fault: ${text}` },
-    { at: to, text: text === 'crash' ? 'restarts' : `end of the fault: ${text}` },
+    { at: from, text: { crash: 'crashes', absent: 'is absent' }[text] ?? `fault: ${text}` },
+    { at: to, text: { crash: 'restarts', absent: 'joins' }[text] ?? `end of the fault: ${text}` },
   ]);
   const own = arrowsOf(recording, node).filter(({ from, to }) => from === node || to === node);
   const notes = notesOf(recording, [node], node);

@@ -92,16 +92,26 @@ function stateNotes(recording, node) {
  * @returns {Band[]}
  */
 export function bandsOf(recording) {
-  const { crashes, fault_spans: faults, judged } = recording;
-  const together = Map.groupBy([...crashes.values()].flat(), ({ from, to }) => `${from} ${to}`);
+  const { crashes, absences, fault_spans: faults, judged } = recording;
   const others = faults?.map((fault) => ({ to: Infinity, ...fault })) ??
     judged?.faults.map(({ text, from, until, paused }) =>
       ({ text, from, to: until, nodes: paused.length > 0 ? paused : undefined })) ??
-    faultSpans(recording).filter(({ kind }) => kind !== 'crash')
+    faultSpans(recording).filter(({ kind }) => kind !== 'crash' && kind !== 'absence')
       .map(({ kind, from, to }) => ({ text: kind === 'link' ? 'links down' : kind, from, to }));
   return [
-    ...[...together.values()].map((group) =>
-      ({ from: group[0].from, to: group[0].to, text: 'crash', nodes: group.map(({ node }) => node) })),
+    ...downtimeBands([...absences], 'absent'),
+    ...downtimeBands([...crashes.values()].flat(), 'crash'),
     ...others,
   ].filter(({ from, to }) => from <= recording.end && to >= recording.start);
+}
+
+/**
+ * @param {{node: number, from: number, to: number}[]} downtimes
+ * @param {string} text
+ * @returns {Band[]} one for the nodes that are down for the same time
+ */
+function downtimeBands(downtimes, text) {
+  const together = Map.groupBy(downtimes, ({ from, to }) => `${from} ${to}`);
+  return [...together.values()].map((group) =>
+    ({ from: group[0].from, to: group[0].to, text, nodes: group.map(({ node }) => node) }));
 }

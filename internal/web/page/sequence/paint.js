@@ -148,7 +148,8 @@ function paintBand(c, sheet, { first, last, nodes, text }) {
   const x = middles?.[0] ?? (timeWidth + width) / 2;
   paintTag(c, sheet, text, [x, rowY(first) - top], themes[theme].fault);
   if (last < Infinity) {
-    paintTag(c, sheet, text === 'crash' ? 'restart' : `end of ${text}`, [x, rowY(last) - top], themes[theme].fault);
+    const ending = { crash: 'restart', absent: 'join' }[text] ?? `end of ${text}`;
+    paintTag(c, sheet, ending, [x, rowY(last) - top], themes[theme].fault);
   }
 }
 

@@ -77,7 +77,7 @@ export class Caption {
   #describe(t) {
     const { side, side: { recording } } = this;
     this.#describedAt = performance.now();
-    const crashed = recording.down(t).length;
+    const crashed = recording.crashed(t).length;
     const sides = partitionAt(recording, t).now?.sides;
     const sizes = sides && [...Map.groupBy(sides, Number).values()].map(({ length }) => number(length));
     setText(this.alternative, [

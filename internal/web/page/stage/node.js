@@ -29,7 +29,7 @@ function describeDelivery(side, node) {
   const recording = /** @type {import('../run/recording.js').Recording} */ (side.recording);
   const last = recording.deliveryOf(node, -1, t);
   if (recording.down(t).includes(node)) {
-    return 'crashed';
+    return recording.crashed(t).includes(node) ? 'crashed' : 'not joined yet';
   }
   if (last < 0) {
     return messages.length === 0 ? 'live' : t < recording.end ? 'not reached yet' : 'not reached';

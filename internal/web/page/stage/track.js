@@ -161,7 +161,7 @@ class Track {
   #drawBar({ recording, view: { theme } }, bar, color) {
     const { offsetTop: top, offsetHeight: height } = bar;
     const spans = faultSpans(recording).filter(({ from, to }) => to > this.start && from <= this.end);
-    const lasting = spans.filter(({ kind }) => kind !== 'crash' && kind !== 'link').map(({ from, to }) =>
+    const lasting = spans.filter(({ kind }) => !['crash', 'absence', 'link'].includes(kind)).map(({ from, to }) =>
       `M${this.#x(from)} ${top}H${this.#x(to)}v${height}H${this.#x(from)}Z`);
     this.#addPath(lasting, { fill: 'var(--warning)', opacity: 0.16 });
     this.#drawHistogram(recording.deliveries.at, bar, color);
