@@ -15,7 +15,9 @@ type estimates struct {
 	ranks      Ranks   // nil unless the protocol computes a median
 	scale      float64 // the divisor of relative errors: |truth|, or the largest absolute input if truth is nearly 0
 
-	initial initialMass // the mass at the start; zero unless the protocol computes a mean
+	initial initialMass // the mass that the nodes have brought; zero unless the protocol computes a mean
+	inputs  mass        // the part of that mass which counts for truth
+	largest float64     // the largest absolute input
 
 	roundLength int64 // in ns
 	rounds      int   // the number of rounds that are over
@@ -43,22 +45,12 @@ func (e *estimates) prepare(s *simulation) {
 	e.roundLength = int64(RoundLength(protocol))
 	e.varianceEvery = 1 + s.n/100_000 // computing the variance visits all nodes
 
-	var largest float64 // the largest absolute input
-	if protocol.Info().Statistic == gossip.Mean {
-		e.initial = s.initialMass()
-		e.truth, largest = s.trueMean()
-	} else {
-		e.ranks = s.honestRanks()
-		if n := len(e.ranks); n > 0 {
-			e.truth = e.ranks.Median()
-			largest = max(-e.ranks[0], e.ranks[n-1]) // the ranks are sorted, so the extremes are at the ends
+	for i := range s.nodes {
+		if !s.joins.isAbsent(i) {
+			e.addInput(s, i)
 		}
 	}
-
-	e.scale = math.Abs(e.truth)
-	if e.scale <= nearZero*largest {
-		e.scale = max(largest, math.SmallestNonzeroFloat64) // a divisor must not be 0
-	}
+	e.setTruth(s)
 
 	e.firstVariance = e.variance(s)
 	e.lastVariance = e.firstVariance
@@ -67,23 +59,51 @@ func (e *estimates) prepare(s *simulation) {
 // isMedian reports whether the protocol computes a median.
 func (e *estimates) isMedian() bool { return e.ranks != nil }
 
-// trueMean returns the weighted mean of the initial values, and the largest absolute value. If the run has liars, both
-// results consider only the honest nodes.
-func (s *simulation) trueMean() (mean, largest float64) {
-	var total gossip.SumWeight
-	for i := range s.nodes {
-		if len(s.liars.ever) > 0 && !s.audience.isHonest(uint32(i)) {
-			continue
-		}
-		initial := s.nodes[i].SumWeight()
-		total.Sum += initial.Sum
-		total.Weight += initial.Weight
-		largest = max(largest, math.Abs(initial.Sum))
+// addInput adds the mass of a node that has not exchanged any yet to the true mean. If the run has liars, the mean
+// considers only the honest nodes.
+func (e *estimates) addInput(s *simulation, i int) {
+	if s.cfg.Protocol.Info().Statistic != gossip.Mean {
+		return
 	}
 
-	// When the protocol computes a sum, one node has the weight 1 and the others have 0. If that node was left out
-	// above, the total weight is 0, and must still count as 1.
-	return total.Sum / max(total.Weight, 1), largest
+	held := s.nodes[i].SumWeight()
+	e.initial.add(held, 1)
+	e.initial.absoluteSum += math.Abs(held.Sum)
+	if len(s.liars.ever) == 0 || s.audience.isHonest(uint32(i)) {
+		e.inputs.add(held, 1)
+		e.largest = max(e.largest, math.Abs(held.Sum))
+	}
+}
+
+// setTruth sets the true result and its scale, from the inputs of the nodes that are not absent.
+func (e *estimates) setTruth(s *simulation) {
+	if s.cfg.Protocol.Info().Statistic == gossip.Mean {
+		// When the protocol computes a sum, one node has the weight 1 and the others have 0. If that node was left
+		// out, the total weight is 0, and must still count as 1.
+		e.truth = e.inputs.Sum / max(e.inputs.Weight, 1)
+	} else {
+		e.ranks = s.honestRanks()
+		if n := len(e.ranks); n > 0 {
+			e.truth = e.ranks.Median()
+			e.largest = max(-e.ranks[0], e.ranks[n-1]) // the ranks are sorted, so the extremes are at the ends
+		}
+	}
+
+	e.scale = math.Abs(e.truth)
+	if e.scale <= nearZero*e.largest {
+		e.scale = max(e.largest, math.SmallestNonzeroFloat64) // a divisor must not be 0
+	}
+}
+
+// addNewcomers changes the true result for nodes that have just joined.
+func (e *estimates) addNewcomers(s *simulation, ids []int) {
+	if !e.aggregates {
+		return
+	}
+	for _, id := range ids {
+		e.addInput(s, id-1)
+	}
+	e.setTruth(s)
 }
 
 // endRound is called after each round. It returns the reason to end the run, or "" if the run goes on.

@@ -90,6 +90,7 @@ func (f *faults) join(c *fault.Change) {
 		s.joins.absent[id-1] = false
 	}
 	s.joins.listPresent()
+	s.estimates.addNewcomers(s, c.Nodes)
 }
 
 // seedsFor returns the seeds for nodes that join now: the live nodes with the lowest IDs. All these newcomers get the

@@ -99,3 +99,17 @@ func TestANewcomerDoesNotDetectEarlierCrashes(t *testing.T) {
 		assert.Equal(t, detectLast("1h"), detectLast("1m"), membership)
 	}
 }
+
+func TestTheTrueResultIncludesTheNodesThatHaveJoined(t *testing.T) {
+	for _, protocol := range []string{"pushsum", "averaging", "median"} {
+		cfg := withFaults(t, over(t, "static", protocol, ""), "full", 9, 1, "join 4,5 at 1s", "join 6..9 at 1h")
+		cfg.Messages, cfg.Until = nil, 2*time.Minute
+
+		w, value := runWithJoins(t, cfg)
+		assert.Equal(t, 3.0, w.sim.estimates.truth, protocol) // the inputs are the IDs
+		if protocol != "median" {
+			assert.InDelta(t, 0, value("relative_error"), 1e-6, protocol)
+			assert.InDelta(t, 0, value("mass_error"), 1e-9, protocol)
+		}
+	}
+}

@@ -15,19 +15,10 @@ func (m *mass) add(part gossip.SumWeight, sign int) {
 	m.Weight += float64(sign) * part.Weight
 }
 
-// initialMass is the mass with which a run begins.
+// initialMass is the mass with which the nodes begin.
 type initialMass struct {
 	mass
 	absoluteSum float64 // the sum of the absolute values, which is not near 0 even if the values cancel each other
-}
-
-func (s *simulation) initialMass() (initial initialMass) {
-	for i := range s.nodes {
-		held := s.nodes[i].SumWeight()
-		initial.add(held, 1)
-		initial.absoluteSum += math.Abs(held.Sum)
-	}
-	return initial
 }
 
 // remainingMass returns the mass that live nodes and packets in flight hold.

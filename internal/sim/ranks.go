@@ -9,11 +9,11 @@ import (
 // networks.
 type Ranks []float64
 
-// honestRanks returns the inputs of the honest nodes.
+// honestRanks returns the inputs of the honest nodes that are not absent.
 func (s *simulation) honestRanks() Ranks {
 	ranks := make(Ranks, 0, s.audience.liveHonest)
 	for i := range s.n {
-		if s.audience.isHonest(uint32(i)) {
+		if s.audience.isHonest(uint32(i)) && !s.joins.isAbsent(i) {
 			ranks = append(ranks, s.input(i))
 		}
 	}
