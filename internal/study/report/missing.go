@@ -166,6 +166,9 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 	if p.Setup.Faults.Crashes(p.Setup.Nodes) {
 		states = append(states, "down")
 	}
+	if p.Setup.Faults.Has(fault.Join) {
+		states = append(states, "absent")
+	}
 	if p.Setup.Faults.Has(fault.Pause) {
 		states = append(states, "paused")
 	}
@@ -175,9 +178,10 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 	return "the origin, " + r.originName(p) + ", was " + text.Or(states)
 }
 
-// hasOutages reports whether the faults of a point crash or pause nodes.
+// hasOutages reports whether the faults of a point crash or pause nodes, or keep them absent.
 func hasOutages(p Summary) bool {
-	return p.Setup.Faults.Crashes(p.Setup.Nodes) || p.Setup.Faults.Has(fault.Pause)
+	plan := p.Setup.Faults
+	return plan.Crashes(p.Setup.Nodes) || plan.Has(fault.Pause) || plan.Has(fault.Join)
 }
 
 // isCountOfPackets reports whether real nodes compute a metric from their counters of sent packets.
