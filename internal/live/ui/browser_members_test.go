@@ -22,6 +22,18 @@ func testMemberships(t *testing.T, ctx context.Context) {
 	followADetection(p)
 	compareDetectors(p)
 	showTheMetricsOfDetection(p)
+	watchNodesJoin(p)
+}
+
+// watchNodesJoin checks that absent nodes are down, but not crashed.
+func watchNodesJoin(p tab) {
+	p.load("topology=line&num-nodes=8&seed=3&membership=swim&fault=join 5..8 at 1s&fault=crash 8 at 3s")
+	const recording = "gossip.sides[0].recording"
+	assert.Equal(p, []int{4, 5, 6, 7}, value[[]int](p, recording+".down(5e5)"))
+	assert.Empty(p, value[[]int](p, recording+".crashed(5e5)"))
+	assert.Equal(p, []int{7}, value[[]int](p, recording+".crashed(4e6)"))
+	assert.Equal(p, []int{4, 8, 7}, value[[]int](p, "[5e5, 2e6, 4e6].map((t) => "+recording+".detection.live(t))"))
+	assert.Equal(p, []int{7}, value[[]int](p, recording+".detection.episodes.map(({ node }) => node)"))
 }
 
 func mendANetwork(p tab) {

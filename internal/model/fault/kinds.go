@@ -169,7 +169,7 @@ func Kinds() []Kind {
 			Name:     "restart",
 			Synopsis: "restart NODES at TIME",
 			Doc: "Crashed nodes restart empty; live nodes are not affected. A percentage refers to the " +
-				"nodes that are down.",
+				"crashed nodes.",
 			Examples: []string{"restart 3,7 at 9s", "restart all at 9s"},
 			aliases:  []string{"recover", "start", "revive", "up", "rejoin", "reboot"},
 			changes:  restart,

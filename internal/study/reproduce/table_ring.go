@@ -68,7 +68,7 @@ func disputes(explanation string) []figure {
 	duration.explanation = explanation
 	duration.note = explanation
 	figures := []figure{
-		formulaTarget("disputed / moved", 1, "nodes disagree on the owners of just the keys that move"),
+		formulaTarget("disputed / moved", 1, "the 100 other nodes disagree on the owners of just the keys that move"),
 		duration,
 	}
 
@@ -161,6 +161,9 @@ func (c *ringChange) Observe(r trace.Record) {
 	if r.At < ringChangeAt || !mayHaveLearned {
 		return
 	}
+	if r.Node == lastNode { // only the other nodes have to learn of the change; a joining node knows only its seeds
+		return
+	}
 	if _, alreadyLearned := c.learned[r.Node]; alreadyLearned {
 		return
 	}
@@ -208,7 +211,6 @@ func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experime
 		return run, err
 	}
 
-	delete(c.learned, lastNode) // only the other nodes have to learn of the change
 	if len(c.learned) < ringNodes {
 		return run, fmt.Errorf("only %d of %d nodes have learned of the change", len(c.learned), ringNodes)
 	}

@@ -59,7 +59,7 @@ export function milestones({ recording, all }) {
   for (const [kind, [{ from, to }, ...later]] of Map.groupBy(faultSpans(recording), (span) => span.kind)) {
     const [begins, ends] = faultLabels[kind];
     const label = later.some((span) => span.from > from) ? `First ${begins.toLowerCase()}` : begins;
-    if (kind !== 'absence' || to > from) { // nodes that join at the start are never seen absent
+    if (kind !== 'absence') { // an absence begins with the run
       list.push({ at: from, label, kind: 'fault', rank: 0 });
     }
     list.push({ at: to, label: ends, kind: 'repair', rank: 2 });

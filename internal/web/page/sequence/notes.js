@@ -99,7 +99,7 @@ export function bandsOf(recording) {
     faultSpans(recording).filter(({ kind }) => kind !== 'crash' && kind !== 'absence')
       .map(({ kind, from, to }) => ({ text: kind === 'link' ? 'links down' : kind, from, to }));
   return [
-    ...downtimeBands([...absences], 'absent'),
+    ...downtimeBands([...absences].filter(({ to }) => to > 0), 'absent'),
     ...downtimeBands([...crashes.values()].flat(), 'crash'),
     ...others,
   ].filter(({ from, to }) => from <= recording.end && to >= recording.start);
