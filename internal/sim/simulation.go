@@ -219,7 +219,7 @@ func (s *simulation) create(i int) error {
 }
 
 // start runs the settle time, if there is one, and then schedules the faults and the requests of the clients. Finally
-// it starts the protocol on the founders, except for a protocol that needs to settle: settle has started such a protocol.
+// it starts the protocol on the founders, unless the protocol needs to settle: settle has started such a protocol.
 func (s *simulation) start(ctx context.Context) error {
 	startsEarly := s.cfg.Protocol.Settle() > 0
 	if s.members.on || startsEarly {

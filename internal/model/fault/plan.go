@@ -16,8 +16,8 @@ import (
 type Plan []Fault
 
 // Timeline is a list of changes, ascending by time. Among changes with equal times, ends come before beginnings, and
-// otherwise the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that have crashed. The
-// nodes of a Join are down from the start. A change without an end lasts until the end of the run.
+// otherwise the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that have crashed.
+// The nodes of a Join are down from the start. A change without an end lasts until the end of the run.
 type Timeline []Change
 
 // Change is one change of a network. The constants of ChangeKind say which fields each kind uses.
