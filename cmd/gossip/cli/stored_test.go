@@ -215,7 +215,7 @@ func TestStoredState5(t *testing.T) {
 
 func TestStoredTraces(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"trace-2/plumtree.jsonl", "trace-2/rounds.jsonl"} {
+	for _, name := range []string{"trace-2/plumtree.jsonl", "trace-2/rounds.jsonl", "trace-3/join.jsonl"} {
 		lines := func(text string) (records []any) {
 			for line := range strings.Lines(text) {
 				records = append(records, decode(t, line))
