@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"gossip/internal/model/settings"
 )
@@ -23,6 +24,9 @@ const (
 type Request struct {
 	Metrics []Metric // the run measures these metrics, and gives rows to those that can have them; see Metric.HasRows
 	Per     Per
+
+	// MinTick is the shortest time between two samples that the nodes can bear. Only real processes have one.
+	MinTick time.Duration
 
 	Delays   bool // the series gets the curve DelayCurve
 	Listings bool // the series gets the curves of ListingCurves

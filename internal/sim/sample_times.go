@@ -15,9 +15,16 @@ const MaxSteps = 1000
 // sampled at the same times.
 type Tick time.Duration
 
-// Tick returns the tick that suits the requested metrics: a cycle of whatever changes them, or else a time that is much
-// shorter than the latency.
+// Tick returns the first multiple of the finest useful tick that is at least MinTick.
 func (q Request) Tick(protocol *gossip.Protocol, network link.Settings, isSynchronous bool) Tick {
+	finest := q.finestTick(protocol, network, isSynchronous)
+	multiple := (Tick(q.MinTick) + finest - 1) / finest
+	return max(multiple, 1) * finest
+}
+
+// finestTick returns the tick that suits the requested metrics: a cycle of whatever changes them, or else a time that
+// is much shorter than the latency.
+func (q Request) finestTick(protocol *gossip.Protocol, network link.Settings, isSynchronous bool) Tick {
 	info := protocol.Info()
 	followsMembership := protocol.HasMembership() && slices.ContainsFunc(q.Metrics, Metric.isOfMembership)
 	switch {
