@@ -39,13 +39,17 @@ func (w *Sweep) setRequests() (err error) {
 			return err
 		}
 		requested = w.RowMetrics
-	} else if s.ShowsAll {
+	}
+	if err := w.checkRealRows(requested); err != nil {
+		return err
+	}
+	if s.ShowsAll && !s.HasRows() {
 		requested = appendNew(requested, sim.Metrics()...)
 	}
 
 	for _, p := range w.Points {
 		possible := slices.DeleteFunc(slices.Clone(requested), func(m sim.Metric) bool { return !p.CanHave(m) })
-		p.Setup.Request = sim.Request{Metrics: possible, Per: s.Per}
+		p.Setup.Request = sim.Request{Metrics: possible, Per: s.Per, MinTick: w.minTick(p, possible)}
 	}
 	return nil
 }
@@ -119,10 +123,9 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 
 // withRows returns those of the metrics that have rows in some runs of the sweep.
 func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
-	isReal := w.Scenario.Command == settings.Run
 	return slices.DeleteFunc(metrics, func(m sim.Metric) bool {
 		isExpected := w.AnyPoint(func(p Point) bool { return p.Expects(m) })
-		return !isExpected || !m.HasRows(w.Scenario.Per) || (isReal && m.IsSimulatedOnly())
+		return !isExpected || !m.HasRows(w.Scenario.Per) || w.whyNotReal(m) != ""
 	})
 }
 
@@ -139,7 +142,10 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 		if hasOverlay {
 			ofMembership = []string{"in_degree_sd", "clustering", "view_accuracy"}
 		}
-		ofWork = []string{"agreement", "test_error", "estimate", "true_value", "relative_error", "coverage", "traffic"}
+		ofWork = []string{"agreement", "test_error", "estimate", "true_value", "relative_error", "coverage"}
+		if !w.isReal() { // real nodes would have to be polled for it, which makes the steps too long for the coverage
+			ofWork = append(ofWork, "traffic")
+		}
 	case sim.PerNode:
 		ofMembership = []string{"view_accuracy"}
 		if hasOverlay {

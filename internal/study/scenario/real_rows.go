@@ -1,0 +1,112 @@
+package scenario
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/model/fault"
+	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+)
+
+// This file says which rows of --per real processes can give. Package realrun measures them.
+
+// countsOfPackets names the metrics that real nodes compute from their counters of sent packets.
+var countsOfPackets = []string{
+	"traffic", "sent_bytes", "messages", "payload_messages", "control_messages", "payload_bytes", "control_bytes",
+}
+
+// statusValues names the other metrics that follow from the status of the nodes at one moment. So do the metrics of
+// protocols and memberships.
+var statusValues = []string{
+	"estimate", "true_value", "relative_error", "rank_error", "test_error", "test_error_max", "view_accuracy",
+}
+
+// IsPolled reports whether a real run gets the curve of a metric by asking the nodes again and again.
+func IsPolled(m sim.Metric) bool {
+	return slices.Contains(countsOfPackets, m.Name) || slices.Contains(statusValues, m.Base()) || m.Owner() != ""
+}
+
+func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }
+
+// minTick returns the value of sim.Request.MinTick for the runs of a point.
+func (w *Sweep) minTick(p Point, metrics []sim.Metric) time.Duration {
+	isPolled := w.isReal() && w.Scenario.Per == sim.PerTime && slices.ContainsFunc(metrics, IsPolled)
+	if !isPolled || p.Learns() { // the results of learning have the test error of single cycles
+		return 0
+	}
+
+	const timePerHundredNodes = 100 * time.Millisecond
+	hundreds := (p.Setup.Nodes + 99) / 100
+	return time.Duration(hundreds) * timePerHundredNodes
+}
+
+// checkRealRows refuses a metric for which real processes cannot give the rows of --per.
+func (w *Sweep) checkRealRows(metrics []sim.Metric) error {
+	if len(metrics) == 0 && w.Scenario.HasRows() { // no default column is left, so say why the usual ones are missing
+		metrics = []sim.Metric{MetricNamed("coverage"), MetricNamed("messages")}
+	}
+
+	for _, m := range metrics {
+		if reason := w.whyNotReal(m); reason != "" {
+			return problem.Usagef("--per %s: gossip run cannot measure %s, because %s", w.Scenario.Per, m.Name, reason).
+				WithHint("use gossip simulate, which takes the file with --scenario")
+		}
+	}
+	return nil
+}
+
+// whyNotReal returns the reason why real processes cannot give the rows of a metric at some point of the sweep. It
+// returns "" if they can, and for a simulation. Without --per it also returns "", because a note explains such a gap.
+func (w *Sweep) whyNotReal(m sim.Metric) string {
+	if !w.isReal() || w.Scenario.Per == "" {
+		return ""
+	}
+
+	for _, p := range w.Points {
+		if !p.CanHave(m) {
+			continue
+		}
+		if reason := p.whyNotReal(m, w.Scenario.Per); reason != "" {
+			return reason
+		}
+	}
+	return ""
+}
+
+// whyNotReal is Sweep.whyNotReal for one point.
+func (p Point) whyNotReal(m sim.Metric, per sim.Per) string {
+	isCount := slices.Contains(countsOfPackets, m.Base())
+	isCoverage := m.Name == "coverage" || m.Name == "residue"
+
+	switch {
+	case m.IsSimulatedOnly():
+		return "real nodes do not record it"
+	case per == sim.PerRun:
+		return ""
+	case per == sim.PerMessage && isCount:
+		return "a real node counts the packets that it sends only for all messages together"
+	case isCount && p.hasChange(silencesNodes):
+		return "a real node that is down or paused cannot report its packets"
+	case per == sim.PerTime && isCoverage && p.hasChange(erasesDeliveries):
+		return "a real node that crashes or restarts during the run loses the times of its deliveries"
+	case per == sim.PerTime && !isCoverage && !IsPolled(m):
+		return "it is computed from real nodes only at the end of a run"
+	}
+	return ""
+}
+
+// hasChange reports whether the faults of the point make a wanted change. It tries one seed, so isWanted must not
+// depend on which nodes are drawn.
+func (p Point) hasChange(isWanted func(fault.Change) bool) bool {
+	line, _ := p.Setup.Faults.Timeline(p.Setup.Nodes, 0) // the plan has been validated
+	return slices.ContainsFunc(line, isWanted)
+}
+
+func silencesNodes(c fault.Change) bool { return c.Kind == fault.Down || c.Kind == fault.Pause }
+
+// erasesDeliveries reports whether the nodes that are live at the end differ from the live nodes at an earlier time.
+func erasesDeliveries(c fault.Change) bool {
+	return (c.Kind == fault.Down && c.At > 0) || c.Kind == fault.Up
+}
