@@ -104,6 +104,9 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 		if metric.Name == "node_hours" {
 			continue // it says how long each side was watched, and nothing about the protocol
 		}
+		if metric.Name == "estimate" || metric.Name == "true_value" {
+			continue // relative_error compares them; the last digits of an estimate would only yield false verdicts
+		}
 
 		m := comparedMetric{
 			Name:    metric.Name,

@@ -262,11 +262,11 @@ func checkArrivals(messages []messagePair) countCheck {
 	return c
 }
 
-// checkEstimates checks that all estimates are the mean of the node IDs. The simulator reports only its largest
+// checkEstimates checks that all estimates are the true result. The simulator reports only its largest
 // error, so the simulated count is either the number of nodes or 0.
 func checkEstimates(real, simulated outcome) countCheck {
 	nodes := len(real.estimates)
-	mean := float64(nodes+1) / 2 // the mean of 1, 2, ..., nodes
+	mean, _ := real.Value("true_value")
 	c := checkCount(fmt.Sprintf("estimates within %g of the mean %g", meanTolerance, mean), nodes, nodes)
 	c.Of = &nodes
 

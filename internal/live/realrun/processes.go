@@ -57,6 +57,7 @@ type processes struct {
 	measuresDetection bool
 
 	members *memberLog // nil unless failure detection is being measured
+	sampler *sampler   // nil unless the nodes are polled for metrics over time
 	running *cluster.Network
 
 	// nodes and key are copies of the network's, so that they can be read while another goroutine applies faults to
@@ -71,9 +72,11 @@ type processes struct {
 	audience    []int     // the honest subscribers, ascending; see sim.Config.Audience
 	expired     bool      // the timeout passed before the network was quiet
 
-	// isUrgent says for each message ID whether the message is urgent. The nodes cannot tell, because with
-	// NoPriority they get urgent messages as ordinary messages.
-	isUrgent map[string]bool
+	start     time.Time            // time 0 of the series, the faults and the messages
+	uncounted map[int]wire.Traffic // what each node had sent before the start, by ID
+	trueValue float64              // the result that an aggregation should find
+
+	indexOf map[string]int // the index in Config.Messages of each accepted message, by its ID
 }
 
 // run starts a network, measures it, and always stops it. The network's state is in a temporary directory. If this
@@ -158,6 +161,7 @@ func (p *processes) measureMonitored(ctx context.Context) (real outcome, err err
 // measure runs the workload in the running network, and collects the metrics.
 func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	p.nodes = p.running.Record().Nodes
+	p.key = p.running.Key()
 	p.audience = p.Audience()
 	defer p.disconnect()
 	if err := p.connect(ctx); err != nil {
@@ -196,6 +200,8 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 
 // runWorkload lets the protocol do its task, and records how the run ended.
 func (p *processes) runWorkload(ctx context.Context) (real outcome, err error) {
+	defer func() { p.sampler.stop() }() // the workload starts the sampler
+
 	switch info := p.Protocol.Info(); {
 	case info.Aggregates():
 		real, err = p.aggregate(ctx)
@@ -204,6 +210,10 @@ func (p *processes) runWorkload(ctx context.Context) (real outcome, err error) {
 	default:
 		real, err = p.disseminate(ctx)
 	}
+	if err != nil {
+		return real, err
+	}
+	p.sampler.finish(ctx, &real.Result)
 
 	real.Seed = p.Seed
 	real.End = trace.Quiet
@@ -215,7 +225,7 @@ func (p *processes) runWorkload(ctx context.Context) (real outcome, err error) {
 			real.Live++
 		}
 	}
-	return real, err
+	return real, nil
 }
 
 // measureRoundTrips times several status requests to each node.
@@ -236,17 +246,8 @@ func (p *processes) measureRoundTrips(ctx context.Context) (roundTrips []time.Du
 
 // collectMetrics queries the nodes after the workload, and adds the metrics and the traces to the outcome.
 func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err error) {
-	if p.MeasuresRows() { // the protocol or the membership has metrics of its own
-		err := p.collectMeasurements(ctx, &real.Result)
-		p.DropUnmeasured(&real.Result)
-		if err != nil {
-			return err
-		}
-	}
-	if p.Signed && len(p.Messages) > 0 {
-		if err := p.countRejected(ctx, &real.Result); err != nil {
-			return err
-		}
+	if err := p.collectNodeValues(ctx, &real.Result); err != nil {
+		return err
 	}
 	if p.Protocol.HasOverlay() {
 		if err := p.measureOverlay(ctx, &real.Result); err != nil {
@@ -259,19 +260,23 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 
 	// traceAll resumes paused nodes, so it must come after measureOverlay.
 	real.messages, err = p.traceAll(ctx, real.accepted)
+	if err != nil {
+		return err
+	}
+
 	real.setSpread()
+	p.setSpreadDetails(real)
 	if p.HasUrgent() {
-		real.setClassTimes(p.isUrgent)
+		p.setClassTimes(real)
 	}
 	if p.MeasuresChangedTexts() {
 		real.setChangedTexts()
 	}
-	return err
+	return nil
 }
 
 // connect opens a connection to each node. In a run with faults, it skips the nodes that do not answer.
 func (p *processes) connect(ctx context.Context) error {
-	p.key = p.running.Key()
 	p.disconnect()
 
 	for _, node := range p.nodes {

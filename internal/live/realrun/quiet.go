@@ -211,6 +211,3 @@ func (p *processes) quietTime() time.Duration {
 	margin := maxInterval / 5
 	return quiet + maxInterval + margin
 }
-
-// meanTolerance is the fraction of the mean by which an estimate may be off.
-const meanTolerance = 1e-6

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"sync"
@@ -13,7 +12,6 @@ import (
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
-	"gossip/internal/model/fault"
 )
 
 // disseminate publishes the messages, applies the faults, and waits until the network is quiet.
@@ -21,8 +19,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
 		return real, err
 	}
-	before, err := p.sentTraffic(ctx)
-	if err != nil {
+	if err := p.resetTraffic(ctx); err != nil {
 		return real, err
 	}
 
@@ -50,27 +47,15 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 		}
 	}
 
-	after, err := p.sentTraffic(ctx)
-	if err != nil {
-		return real, err
-	}
-
-	// The traffic is only known if all nodes report it. The counters of a crashed process are lost, and a paused
-	// process does not reply.
-	hasCrash := slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return c.Kind == fault.Down })
-	allNodesReply := len(p.clients) == len(p.nodes)
-	if !hasCrash && allNodesReply {
-		real.setTraffic(before, after, p.Graph.Len())
-		if len(p.audience) < len(p.nodes) || p.Among != nil {
-			if err := p.setAudienceTraffic(ctx, &real); err != nil {
-				return real, err
-			}
+	if p.members != nil {
+		if err := p.awaitDetection(ctx, &real.Result); err != nil {
+			return real, err
 		}
 	}
 
-	if p.members != nil {
-		err = p.awaitDetection(ctx, &real.Result)
-	}
+	reports, err := p.askAll(ctx)
+	p.setTraffic(&real.Result, reports, len(real.accepted))
+	p.setSentBytes(&real.Result, reports)
 	return real, err
 }
 
@@ -133,9 +118,9 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 
 	accepted := make([]wire.PostReply, len(p.Messages))
 	errs := make([]error, len(p.Messages))
-	start := time.Now() // as in RunFaults, time begins when the faults at time 0 are in force
+	p.startClock(ctx, time.Now()) // as in RunFaults, time begins when the faults at time 0 are in force
 	for i, m := range p.Messages {
-		due := start.Add(m.At)
+		due := p.start.Add(m.At)
 		wait.Sleep(ctx, time.Until(due))
 		working.Go(func() { // a paused origin must not delay the later messages
 			accepted[i], errs[i] = p.publish(ctx, i)
@@ -156,9 +141,9 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 	}
 	working.Wait()
 
-	p.isUrgent = make(map[string]bool)
+	p.indexOf = make(map[string]int)
 	for i, reply := range accepted {
-		p.isUrgent[reply.ID] = p.Messages[i].IsUrgent
+		p.indexOf[reply.ID] = i
 	}
 	// A message that its origin did not accept has an empty reply.
 	accepted = slices.DeleteFunc(accepted, func(reply wire.PostReply) bool { return reply.ID == "" })
@@ -188,40 +173,4 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 		return wire.PostReply{}, fmt.Errorf("submit message %d: %w", index+1, err)
 	}
 	return accepted, nil
-}
-
-// aggregate waits until the estimates of all nodes are close to the true result, or until the timeout. The input of
-// each node is its ID, so the true mean equals the true median. If the protocol finds a median, the wait also ends when
-// all nodes have the same estimate.
-func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
-	mean := float64(len(p.clients)+1) / 2 // the mean of the IDs 1, 2, ...
-	worst := 0.0                          // the largest relative error in the latest poll
-	err = p.poll(ctx, func() (bool, error) {
-		worst = 0
-		real.estimates = nil
-		for _, c := range p.clients {
-			s, err := request(ctx, c.Identity().Node, c.Status)
-			if err != nil {
-				return false, err
-			}
-
-			estimate := 0.0 // a node without an estimate has a relative error of 1
-			if s.Estimate != nil {
-				estimate = *s.Estimate
-			}
-			worst = max(worst, math.Abs(estimate-mean)/mean)
-			real.estimates = append(real.estimates, estimate)
-		}
-
-		agree := p.findsMedian() && slices.Min(real.estimates) == slices.Max(real.estimates)
-		return agree || worst <= cmp.Or(p.Error, meanTolerance), nil
-	})
-
-	if p.findsMedian() {
-		real.setRankError()
-	}
-	created := time.Unix(0, p.running.Record().CreatedNS)
-	real.Set("end_time", time.Since(created).Seconds())
-	real.Set("relative_error", worst)
-	return real, err
 }

@@ -1,0 +1,145 @@
+package realrun
+
+import (
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
+	"gossip/topology"
+)
+
+func requestOf(per sim.Per, names string) sim.Request {
+	q := sim.Request{Per: per}
+	for name := range strings.FieldsSeq(names) {
+		q.Metrics = append(q.Metrics, scenario.MetricNamed(name))
+	}
+	return q
+}
+
+// TestRowsAreThoseOfTheSimulator computes the rows of simulated runs from what their nodes would report.
+func TestRowsAreThoseOfTheSimulator(t *testing.T) {
+	graph, err := topology.Generate(topology.Spec{Kind: "random", N: 40, Seed: 3})
+	require.NoError(t, err)
+	dedup, err := catalog.NewProtocol("dedup", nil)
+	require.NoError(t, err)
+
+	for per, names := range map[sim.Per]string{
+		sim.PerRun:     "t t_25 t_sd hop_max coverage_min duplicates_max",
+		sim.PerNode:    "t hop coverage duplicates",
+		sim.PerMessage: "coverage t_last t_25 hop_max duplicates rmr",
+		sim.PerTime:    "coverage residue",
+	} {
+		log := &arrivalLog{nodes: 40, index: make(map[gossip.Key]int)}
+		cfg := sim.Config{
+			Graph: graph, Protocol: dedup, Seed: 7, Observer: log, Request: requestOf(per, names),
+			Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.4},
+			Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: 30 * time.Millisecond}},
+		}
+		simulated, err := sim.Run(t.Context(), cfg)
+		require.NoError(t, err)
+
+		p := &processes{Config: cfg, start: time.Unix(0, 0), indexOf: map[string]int{"m1": 0, "m2": 1}}
+		real := outcome{messages: log.messages}
+		for i, m := range real.messages {
+			real.messages[i].ID = m.Text
+			real.messages[i].Summary = observe.Summarize(m.Origin, m.Live)
+		}
+		real.setSpread()
+		p.setSpreadDetails(&real)
+
+		assert.Equal(t, simulated.Rows, real.Rows, per)
+		for name := range strings.FieldsSeq(names) {
+			want, isMeasured := simulated.Value(name)
+			got, _ := real.Value(name)
+			assert.True(t, isMeasured, name)
+			assert.InDelta(t, want, got, 1e-9, name)
+
+			for _, point := range simulated.Series[name] {
+				assert.InDelta(t, point.Value, real.Series[name].At(point.Time), 1e-9, "%s at %v", name, point.Time)
+			}
+		}
+	}
+}
+
+// runReal makes one run as gossip run does.
+func runReal(t *testing.T, args string) *sim.Result {
+	t.Helper()
+	sweep, err := scenario.ParseFor(settings.Run, nil, strings.Fields(args)...)
+	require.NoError(t, err)
+	d, err := experiment.NewDesign(sweep)
+	require.NoError(t, err)
+
+	Prepare(d, false, NodeOptions{Program: testenv.Program(t)})
+	runs, err := d.MakeRuns(testenv.Patience(t), nil)
+	require.NoError(t, err)
+	return &runs[0].Result
+}
+
+func metricOf(t *testing.T, r *sim.Result, name string) float64 {
+	t.Helper()
+	value, exists := r.Value(name)
+	require.True(t, exists, name)
+	return value
+}
+
+// column returns a column whose IDs are 1, 2, ...
+func column(values ...float64) (c sim.Column) {
+	for i, value := range values {
+		c = append(c, sim.Cell{ID: i + 1, Value: value})
+	}
+	return c
+}
+
+func TestRealNodesOnALineHaveTheirRows(t *testing.T) {
+	t.Parallel()
+	r := runReal(t, "line -n 3 --protocol dedup --messages 2 --per node --metrics all")
+
+	assert.Equal(t, column(0, 1, 2), r.Rows["hop"])
+	assert.Equal(t, column(1, 1, 1), r.Rows["coverage"])
+	assert.Equal(t, column(0, 0, 0), r.Rows["duplicates"])
+	assert.Equal(t, column(1, 1, 0), r.Rows["traffic"])
+	assert.Len(t, r.Rows["t"], 3)
+
+	allBytes := metricOf(t, r, "payload_bytes") + metricOf(t, r, "control_bytes")
+	assert.InDelta(t, allBytes/3, metricOf(t, r, "sent_bytes"), 1e-9)
+}
+
+func TestRealNodesComputeASum(t *testing.T) {
+	t.Parallel()
+	r := runReal(t, "full -n 3 --protocol pushsum --param weight=one --param interval=10ms --latency 1ms --error 1e-3 "+
+		"--per time --metrics estimate_min")
+
+	assert.InDelta(t, 6, metricOf(t, r, "true_value"), 0)
+	assert.InDelta(t, 6, metricOf(t, r, "estimate"), 0.01)
+	assert.InDelta(t, 6, r.Series["estimate_min"].At(math.Inf(1)), 0.01)
+}
+
+func TestTheTotalOfAnIdleRunHasAllThatWasSampled(t *testing.T) {
+	t.Parallel()
+	r := runReal(t, "line -n 2 --protocol antientropy --param interval=10ms --param max_interval=10ms "+
+		"--membership swim --messages 0 --until 1s --per time --metrics control_messages")
+	curve := r.Series["control_messages"]
+	require.InDelta(t, 1, curve.End(), 0)
+
+	sampled := 0.0
+	for i, point := range curve[:len(curve)-1] {
+		const early = 0.6 // the total is taken later than these samples
+		if !math.IsNaN(point.Value) && curve[i+1].Time <= early {
+			sampled += point.Value * (curve[i+1].Time - point.Time)
+		}
+	}
+	assert.GreaterOrEqual(t, metricOf(t, r, "control_messages"), math.Round(sampled))
+}

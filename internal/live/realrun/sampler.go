@@ -1,0 +1,225 @@
+package realrun
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/base/wait"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+)
+
+// sampler polls the nodes during a run, and records metrics over time for Result.Series. A time at which the nodes were
+// too slow to answer gets no value, because their answers would describe a later time.
+type sampler struct {
+	run    *processes
+	poller *poller
+	curves []sampledCurve
+
+	tick     sim.Tick
+	isSparse bool          // only the cycles of sim.IsMeasuredCycle are sampled
+	limit    time.Duration // the time of the last sample; 0 if the length of the run is not known beforehand
+
+	interrupt context.CancelFunc // makes the goroutine end after the sample that it is taking
+	ended     chan struct{}      // closed when the goroutine has ended; until then, it owns the poller and the curves
+
+	previous time.Duration // the time of the latest sample
+	reports  []nodeReport  // the reports of the latest sample
+}
+
+// sampledCurve is the curve of a metric while it is recorded.
+type sampledCurve struct {
+	metric sim.Metric
+	curve  sim.Curve
+	total  float64 // the total of a rate at the previous sample
+}
+
+// startClock sets time 0 of the run, and starts the sampler if the run needs one.
+func (p *processes) startClock(ctx context.Context, start time.Time) {
+	p.start = start
+	s := newSampler(p)
+	if len(s.curves) == 0 {
+		return
+	}
+
+	var running context.Context
+	running, s.interrupt = context.WithCancel(ctx)
+	go func() {
+		defer close(s.ended)
+		s.sampleWhile(ctx, running)
+	}()
+	p.sampler = s
+}
+
+func newSampler(p *processes) *sampler {
+	s := &sampler{
+		run:    p,
+		poller: newPoller(p),
+		tick:   p.Request.Tick(p.Protocol, p.Network, false),
+		ended:  make(chan struct{}),
+	}
+	if p.RunsIdle() && p.Protocol.Info().SpreadsMessages() {
+		s.limit = p.Until
+	}
+
+	metrics := p.Request.RowMetrics(sim.PerTime)
+	if p.Protocol.Info().Learns() {
+		s.limit = cmp.Or(p.Until, sim.DefaultLearningCycles*sim.RoundLength(p.Protocol))
+		s.isSparse = len(metrics) == 0
+		if testError := scenario.MetricNamed("test_error"); !slices.Contains(metrics, testError) {
+			metrics = append(metrics, testError) // the results of learning always have this curve
+		}
+	}
+
+	for _, m := range metrics {
+		if scenario.IsPolled(m) {
+			s.curves = append(s.curves, sampledCurve{metric: m})
+		}
+	}
+	return s
+}
+
+// sampleWhile takes each sample at its time, until the limit or until running ends. ctx limits the requests.
+func (s *sampler) sampleWhile(ctx, running context.Context) {
+	at := time.Duration(0)
+	if s.run.Protocol.Info().Learns() {
+		s.record(0, s.run.untrainedErrors())
+		at = s.after(0)
+	}
+
+	for !s.isComplete() && wait.Sleep(running, at-time.Since(s.run.start)) {
+		r := new(sim.Result)
+		if !s.isLate(at) {
+			r = s.sample(ctx, at)
+		}
+		if s.isLate(at) && !s.isSparse { // a learning curve prefers a late value to a gap
+			r = new(sim.Result)
+		}
+
+		s.record(at, r)
+		at = s.after(at)
+	}
+}
+
+// isComplete reports whether the sample at the limit has been taken.
+func (s *sampler) isComplete() bool { return s.limit > 0 && s.previous == s.limit }
+
+// after returns the time of the first sample that is later than a time.
+func (s *sampler) after(at time.Duration) time.Duration {
+	next := s.tick.After(at)
+	if s.isSparse {
+		cycle := at/time.Duration(s.tick) + 1
+		for !sim.IsMeasuredCycle(int(cycle)) {
+			cycle++
+		}
+		next = cycle * time.Duration(s.tick)
+	}
+
+	if s.limit > 0 {
+		return min(next, s.limit)
+	}
+	return next
+}
+
+// isLate reports whether half a step has passed since the time of a sample. The last sample is never late, because it
+// stands for the end of the run.
+func (s *sampler) isLate(at time.Duration) bool {
+	isLast := s.limit > 0 && at == s.limit
+	return !isLast && time.Since(s.run.start)-at > s.tick.Step(at)/2
+}
+
+// sample asks the nodes, and returns the metrics as they are now. at is the current time.
+func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
+	p := s.run
+	down, paused := outagesAt(p.Faults, at)
+	s.reports = s.poller.poll(ctx, func(id int) bool { return !down[id] && !paused[id] })
+
+	r := new(sim.Result)
+	if p.Protocol.Info().Aggregates() {
+		p.setEstimates(r, s.reports)
+	}
+	p.setTestErrors(r, s.reports)
+	p.setViewAccuracy(r, s.reports, down)
+	p.setMeasurements(r, s.reports)
+	p.setTraffic(r, s.reports, 1) // the rate of traffic is not per message
+	p.setSentBytes(r, s.reports)
+	return r
+}
+
+// record adds the values of a sample to the curves.
+func (s *sampler) record(at time.Duration, r *sim.Result) {
+	for i := range s.curves {
+		c := &s.curves[i]
+		value, exists := r.Value(c.metric.Name)
+		if !exists {
+			value = math.NaN()
+		}
+
+		switch {
+		case !c.metric.IsRate():
+			c.curve.Add(inSeconds(at), value)
+		case at > s.previous: // the total at time 0 is 0
+			c.curve.Add(inSeconds(s.previous), (value-c.total)/inSeconds(at-s.previous))
+			c.total = value
+		}
+	}
+	s.previous = at
+}
+
+// awaitLimit waits until the last sample has been taken, and returns its reports. The sampler must have a limit.
+func (s *sampler) awaitLimit() []nodeReport {
+	<-s.ended
+	return s.reports
+}
+
+// finish ends the curves, and adds them to the result. s may be nil.
+func (s *sampler) finish(ctx context.Context, r *sim.Result) {
+	if s == nil {
+		return
+	}
+
+	if s.limit == 0 || !s.run.expired {
+		s.interrupt()
+	}
+	<-s.ended
+	if !s.isComplete() {
+		end := time.Since(s.run.start)
+		s.record(end, s.sample(ctx, end))
+	}
+
+	// Nodes that have nothing left to do would have sent nothing after the end. Of other nodes we cannot tell.
+	laterRate := math.NaN()
+	if s.isAtRest() {
+		laterRate = 0
+	}
+
+	end := inSeconds(s.previous)
+	for _, c := range s.curves {
+		if c.metric.IsRate() {
+			c.curve.Finish(end, laterRate)
+		} else {
+			c.curve.Finish(end, c.curve.At(end))
+		}
+		r.SetCurve(c.metric.Name, c.curve)
+	}
+	r.SetEarlyTestError(sim.RoundLength(s.run.Protocol), time.Second)
+}
+
+// isAtRest reports whether the nodes would send nothing more if the run went on.
+func (s *sampler) isAtRest() bool {
+	hasTimers := slices.ContainsFunc(s.reports, func(n nodeReport) bool { return n.Timers > 0 })
+	return !hasTimers && !s.run.expired && !s.run.Protocol.HasMembership()
+}
+
+// stop ends the goroutine, and closes the connections. s may be nil.
+func (s *sampler) stop() {
+	if s == nil {
+		return
+	}
+	s.interrupt()
+	<-s.ended
+	s.poller.close()
+}
