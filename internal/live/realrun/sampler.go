@@ -124,11 +124,11 @@ func (s *sampler) after(at time.Duration) time.Duration {
 	return next
 }
 
-// isLate reports whether half a step has passed since the time of a sample. The last sample is never late, because it
+// isLate reports whether a whole step has passed since the time of a sample. The last sample is never late, because it
 // stands for the end of the run.
 func (s *sampler) isLate(at time.Duration) bool {
 	isLast := s.limit > 0 && at == s.limit
-	return !isLast && time.Since(s.run.start)-at > s.tick.Step(at)/2
+	return !isLast && time.Since(s.run.start)-at > s.tick.Step(at)
 }
 
 // sample asks the nodes, and returns the metrics as they are now. at is the current time.

@@ -83,7 +83,7 @@ func (p Point) whyNotReal(m sim.Metric, per sim.Per) string {
 	switch {
 	case m.IsSimulatedOnly():
 		return "real nodes do not record it"
-	case per == sim.PerRun:
+	case per == sim.PerRun, m.Owner() != "":
 		return ""
 	case per == sim.PerMessage && isCount:
 		return "a real node counts the packets that it sends only for all messages together"
