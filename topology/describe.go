@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
+
+	"gossip/internal/base/distance"
 )
 
 // A Description holds the properties of a graph, connected or not. For up to a few thousand nodes all
@@ -170,7 +170,9 @@ type effort struct {
 	workers    int     // the number of goroutines, which does not affect the results
 }
 
-func usualEffort() effort { return effort{stepFactor: 1, samples: 96, workers: runtime.GOMAXPROCS(0)} }
+func usualEffort() effort {
+	return effort{stepFactor: 1, samples: distance.UsualSamples, workers: runtime.GOMAXPROCS(0)}
+}
 
 func effortFor(exact bool) effort {
 	e := usualEffort()
@@ -189,36 +191,8 @@ func (e effort) affords(steps, usualLimit float64) bool {
 	return steps <= usualLimit*e.stepFactor
 }
 
-// inParallel calls work(worker, task) for the tasks 0 to tasks-1, on up to e.workers goroutines, and returns when all
-// are done. The argument worker is the number of the goroutine, counted from 0.
-func (e effort) inParallel(tasks int, work func(worker, task int)) {
-	workers := min(e.workers, tasks)
-	if workers <= 1 {
-		for task := range tasks {
-			work(0, task)
-		}
-		return
-	}
-
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	for worker := range workers {
-		wg.Go(func() {
-			for {
-				task := next.Add(1) - 1
-				if task >= int64(tasks) {
-					return
-				}
-				work(worker, int(task))
-			}
-		})
-	}
-	wg.Wait()
-}
-
 // Each measurement draws from its own stream of random numbers.
 const (
-	distanceStream     = 1
 	clusteringStream   = 2
 	connectivityStream = 3
 	spectrumStream     = 4
@@ -227,26 +201,3 @@ const (
 // sampler returns the random number generator for one of the streams above. Its seed is fixed, so that a graph has
 // the same description on every run.
 func sampler(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(0x6465736372696265, stream)) }
-
-// sample returns count different node indexes below n, in ascending order. If count >= n, it returns all n indexes.
-func sample(n, count int, rng *rand.Rand) []int32 {
-	if count >= n {
-		return appendRange(nil, 0, n)
-	}
-
-	// This is R. Floyd's algorithm. Each draw is from 0 to high, and high grows by one each time. A draw that repeats
-	// an earlier result is replaced by high, which no earlier draw could have chosen.
-	chosen := make(map[int32]bool, count)
-	drawn := make([]int32, 0, count)
-	for high := n - count; high < n; high++ {
-		v := int32(rng.IntN(high + 1))
-		if chosen[v] {
-			v = int32(high)
-		}
-		chosen[v] = true
-		drawn = append(drawn, v)
-	}
-
-	slices.Sort(drawn)
-	return drawn
-}

@@ -1,6 +1,10 @@
 package topology
 
-import "fmt"
+import (
+	"fmt"
+
+	"gossip/internal/base/parallel"
+)
 
 // connectivity measures the vertex connectivity of a graph that is not complete.
 //
@@ -90,7 +94,7 @@ func (c *fanCount) checkInBatches(count int, check func(f *fan, i int) int) int 
 		}
 
 		paths := make([]int, min(fanBatch, count-from))
-		c.e.inParallel(len(paths), func(worker, task int) {
+		parallel.Tasks(c.e.workers, len(paths), func(worker, task int) {
 			if c.fans[worker] == nil {
 				c.fans[worker] = newFan(c.g)
 			}

@@ -5,6 +5,8 @@ import (
 	"math"
 
 	"gonum.org/v1/gonum/floats"
+
+	"gossip/internal/base/parallel"
 )
 
 // spectralGap measures 1 - λ by Lanczos's method. Here λ is the second largest eigenvalue of M = D^(-1/2) A D^(-1/2),
@@ -168,7 +170,7 @@ func (l *lanczos) step() {
 	const blockSize = 1 << 14
 	n := len(l.v)
 	blocks := (n + blockSize - 1) / blockSize
-	l.e.inParallel(blocks, func(_, block int) {
+	parallel.Tasks(l.e.workers, blocks, func(_, block int) {
 		begin := block * blockSize
 		end := min(n, begin+blockSize)
 		for i := begin; i < end; i++ {

@@ -5,6 +5,7 @@
 //	wait      sleeping and polling with a context
 //	parallel  bounded and interruptible concurrency
 //	minheap   a priority queue
+//	distance  the distances in a graph, exact or from a sample of its nodes
 //	lazyre    regular expressions that are compiled at their first use
 //	version   the version of the program
 //	blame     finds the user's code that has panicked or hangs
