@@ -12,6 +12,14 @@ func (s bitSet) has(i int32) bool { return (s[i>>6]>>(i&63))&1 == 1 }
 func (s bitSet) add(i int32)      { s[i>>6] |= 1 << (i & 63) }
 func (s bitSet) remove(i int32)   { s[i>>6] &^= 1 << (i & 63) }
 
+// countShared returns the number of indexes that are also in other, which must have the same length as s.
+func (s bitSet) countShared(other bitSet) (count int) {
+	for k, word := range s {
+		count += bits.OnesCount64(word & other[k])
+	}
+	return count
+}
+
 // merge adds the indexes of other, which must have the same length as s. It appends the indexes that were not yet
 // in s to added, in ascending order, and returns the extended slice.
 func (s bitSet) merge(other bitSet, added []int32) []int32 {

@@ -13,6 +13,9 @@ const wedgeSamples = 1 << 20
 // Clustering returns the average local clustering coefficient as [Describe] measures it, without computing the other
 // figures.
 func Clustering(g *Graph) float64 {
+	if g.isComplete() {
+		return Describe(g, false).Clustering.Value // Describe takes no time for a complete graph
+	}
 	local, _ := clustering(g, usualEffort())
 	return local.Value
 }
@@ -29,9 +32,16 @@ func clustering(g *Graph, e effort) (local, global Figure) {
 		return sampledClustering(g)
 	}
 
+	var counts []int
+	if denseSteps := g.edgeTotal() * float64(g.n/64+1); denseSteps < steps {
+		counts = denseTriangles(oriented)
+	} else {
+		counts = triangles(oriented)
+	}
+
 	local.Exact, global.Exact = true, true
 	allJoined, allPairs := 0.0, 0.0
-	for v, joined := range triangles(oriented) { // each triangle of v is a joined pair of its neighbors
+	for v, joined := range counts { // each triangle of v is a joined pair of its neighbors
 		pairs := pairCount(g.Degree(v))
 		allJoined += float64(joined)
 		allPairs += pairs
@@ -91,6 +101,35 @@ func triangles(o *Graph) []int {
 		for _, w := range o.row(v) {
 			marked[w] = false
 		}
+	}
+	return count
+}
+
+// denseTriangles is like triangles, but compares the neighbors of two nodes 64 at a time. That is faster if a node has
+// a large part of all nodes as neighbors.
+func denseTriangles(o *Graph) []int {
+	neighbors := make([]bitSet, o.n)
+	for v := range neighbors {
+		neighbors[v] = newBitSet(o.n)
+	}
+	for v := range o.n {
+		for _, w := range o.row(v) {
+			neighbors[v].add(w)
+			neighbors[w].add(int32(v))
+		}
+	}
+
+	count := make([]int, o.n)
+	for v := range o.n {
+		for _, w := range o.row(v) {
+			shared := neighbors[v].countShared(neighbors[w])
+			count[v] += shared
+			count[w] += shared
+		}
+	}
+
+	for v := range count {
+		count[v] /= 2 // a triangle has two edges at each of its nodes
 	}
 	return count
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"math"
 	"math/bits"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -153,6 +154,22 @@ func TestImpatientDescription(t *testing.T) {
 		require.GreaterOrEqual(t, gap.Value, exact.SpectralGap.Value-1e-9)
 		require.GreaterOrEqual(t, connectivity(g, components, e).Value, exact.Connectivity.Value)
 	})
+}
+
+func TestBothCountsOfTrianglesAgree(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		oriented := orient(drawGraph(t, 1, 14))
+		require.Equal(t, triangles(oriented), denseTriangles(oriented))
+	})
+
+	// Each of the 3 parts has 50 nodes, and a node forms a triangle with any pair from the other two parts.
+	turan := generated(t, Spec{Kind: Turan, N: 150, Values: map[string]float64{"partitions": 3}})
+	assert.Equal(t, slices.Repeat([]int{50 * 50}, 150), denseTriangles(orient(turan)))
+}
+
+func TestClusteringOfAGraphThatStoresNoEdges(t *testing.T) {
+	assert.Equal(t, 1., Clustering(completeGraph(1_000_000)))
+	assert.Equal(t, 0., Clustering(completeGraph(2)))
 }
 
 func TestSampledClustering(t *testing.T) {
