@@ -32,7 +32,7 @@ func partOf(m Metric) part {
 	case m.isOfPlugin():
 		return (*simulation).setMeasurements
 	case m.isOfGraph():
-		return (*simulation).setGraphMetrics
+		return (*simulation).sampleGraphMetrics
 	case m.HasNeed(settings.Aggregation):
 		return (*simulation).setEstimateMetrics
 	case m.HasNeed(settings.Learning):

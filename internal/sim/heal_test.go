@@ -73,7 +73,7 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 // componentsOverTime repeats a run, and counts the components of all views of its last minute. A view that
 // is a new random sample in each cycle cannot always include the few members that cuts leave to a node.
 func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
-	views := make(sim.Overlay)
+	views := make(map[int][]int)
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if id := int(r.Node); r.Kind == trace.ViewChanged && r.At >= cfg.Until-spreadingTime {
 			peers := append(views[id], gossip.PeerIDs(r.Peers)...)
@@ -83,8 +83,8 @@ func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
 	})
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)
-	views.SetMetrics(&r, cfg.Faults)
-	parts, _ := r.Value("components")
+	ofViews := sim.MeasurePeers(t, views, cfg.Faults)
+	parts, _ := ofViews.Value("components")
 	return parts + float64(r.Live-len(views)) // a node whose view never changes exchanges it with nobody
 }
 

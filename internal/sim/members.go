@@ -215,17 +215,11 @@ func (s *simulation) hasRecovered() bool {
 	}
 
 	// With partial views, the overlay must also be connected, unless a fault is still active.
-	return fullView || len(s.faults.active) > 0 || s.overlay().components() == 1
-}
-
-func (s *simulation) overlay() Overlay {
-	o := make(Overlay, s.faults.live)
-	for i := range s.nodes {
-		if !s.faults.down(uint32(i)) {
-			o[i+1] = gossip.PeerIDs(s.nodes[i].Peers())
-		}
+	if fullView || len(s.faults.active) > 0 {
+		return true
 	}
-	return o
+	components, _ := s.graph.read().components()
+	return components == 1
 }
 
 // setMemberRates sets the metrics of the membership that are per node and time.

@@ -161,8 +161,7 @@ func TestPullStarves(t *testing.T) {
 }
 
 func TestMetricsOfMembershipsByHand(t *testing.T) {
-	var r Result
-	Overlay{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}.SetMetrics(&r, nil)
+	r := MeasurePeers(t, map[int][]int{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}, nil)
 	var d Detection
 	d.Noticed(Opinion{1, 1, 9, gossip.Suspect, false})
 	d.Noticed(Opinion{2, 1, 9, gossip.Dead, true})
@@ -209,9 +208,8 @@ func TestComponentsCountOnlyWorkingLinks(t *testing.T) {
 		"cut 1 -> 2": 1, "cut 1,3 -> 2": 2, "cut 2 -> rest": 2, "cut 2 -> rest for 1s": 1,
 		"partition 1 | 2": 3, "partition 1,2": 2, "partition 1,2 for 1s": 1,
 	} {
-		var r Result
-		ring := Overlay{1: {2, 4}, 2: {1, 3}, 3: {2, 4}, 4: {1, 3}}
-		ring.SetMetrics(&r, withFaults(t, nil, "circular", 4, 1, faults).Faults)
+		ring := map[int][]int{1: {2, 4}, 2: {1, 3}, 3: {2, 4}, 4: {1, 3}}
+		r := MeasurePeers(t, ring, withFaults(t, nil, "circular", 4, 1, faults).Faults)
 		got, _ := r.Value("components")
 		assert.Equal(t, want, got, faults)
 	}

@@ -231,20 +231,22 @@ var metrics = [...]Metric{
 		"membership: where nodes know all members, the nodes that a node rightly lists as live, as a fraction of " +
 			"those that it lists as live or that are live; otherwise the fraction of its peers that are live"},
 	{"degree", "nodes", "degree", common, ofGraph,
-		"graph: number of live nodes that a node has as peers"},
+		"graph: number of live nodes that a node has as peers, even if a cut or a partition blocks the link"},
 	{"in_degree", "nodes", "in-degree", views, ofGraph,
-		"graph: number of live nodes that have a node as a peer"},
+		"graph: number of live nodes that have a node as a peer, even if a cut or a partition blocks the link"},
 	{"in_degree_sd", "nodes", "standard deviation of the in-degree", views, ofGraph,
 		"graph: standard deviation of the in-degree of the live nodes"},
 	{"clustering", "ratio", "clustering coefficient", views, ofGraph,
-		"graph: mean local clustering coefficient of the undirected graph"},
+		"graph: mean local clustering coefficient of the live nodes, where two nodes are linked if either has " +
+			"the other as a peer; estimated from a sample in a dense graph with thousands of nodes"},
 	{"components", "parts", "connected components", views, ofGraph,
-		"graph: number of connected components of the undirected graph, without links that a cut or a partition " +
-			"blocks; 1 means that the graph is connected"},
+		"graph: number of connected components of the live nodes, where two nodes are linked if either has the " +
+			"other as a peer, and no cut or partition blocks either direction; 1 means that the graph is connected"},
 	{"largest_component", "fraction", "largest component", common, ofGraph,
 		"graph: fraction of the live nodes that are in the largest of the components"},
 	{"path_length", "hops", "mean path length", views, ofGraph,
-		"graph: mean number of links on a shortest path between two nodes of the largest component"},
+		"graph: mean number of links on a shortest path between two nodes of the largest of the components; in a " +
+			"large graph, estimated from the paths of 96 nodes, as in describe-topology"},
 	{"dead_links", "links", "links to crashed nodes", views, ofOverlay,
 		"membership: total links from live nodes to crashed peers at the end of the run"},
 	{"one_sided", "links", "asymmetric links", common, ofOverlay,

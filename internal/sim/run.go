@@ -71,6 +71,9 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 
 	r := Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
 	s.setMetrics(&r)
+	if ctx.Err() != nil { // the metrics of the graph may be missing or wrong
+		return Result{}, ctx.Err()
+	}
 	return r, nil
 }
 

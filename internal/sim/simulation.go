@@ -49,6 +49,7 @@ type simulation struct {
 	members   members
 	sharing   sharing
 	sampler   sampler
+	graph     graphMeter
 
 	prefetcher prefetcher
 	progress   *runProgress // may be nil
@@ -115,6 +116,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.active.prepare(s)
 	s.estimates.prepare(s)
 	s.sampler.prepare(s)
+	s.graph.prepare(ctx, s)
 	return nil
 }
 

@@ -17,6 +17,14 @@ import (
 
 func (x *stage) peersOf(id gossip.NodeID) []int { return gossip.PeerIDs(x.nodes[id-1].Peers()) }
 
+// overlay returns the peers of each node, by its index.
+func (x *stage) overlay() (peers [][]int) {
+	for i := range x.nodes {
+		peers = append(peers, x.peersOf(gossip.NodeID(i+1)))
+	}
+	return peers
+}
+
 // cutPeers drops the packets from the peers of node 1 to it, or the other way, and returns these peers.
 func (x *stage) cutPeers(inward, outward bool) []int {
 	peers := x.peersOf(1)

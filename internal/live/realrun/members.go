@@ -12,23 +12,40 @@ import (
 	"gossip/internal/sim"
 )
 
-// measureOverlay sets the metrics of the overlay that the peer lists of the nodes form.
+// measureOverlay sets the metrics of the graph that the live nodes and their peers form.
 func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
-	nodes, err := p.running.Nodes(ctx)
+	graph, err := p.peerGraph(ctx, p.Faults)
 	if err != nil {
 		return err
 	}
+	return r.SetGraphMetrics(ctx, p.Config, graph)
+}
 
-	overlay := make(sim.Overlay)
+// peerGraph returns the live nodes and their peers. applied has the changes that faults have made so far.
+func (p *processes) peerGraph(ctx context.Context, applied fault.Timeline) (*sim.PeerGraph, error) {
+	var live []int
+	if !p.Protocol.HasMembership() { // the topology has the peers, even those of a paused node, which cannot reply
+		for _, node := range p.nodes {
+			if p.running.Alive(node.ID) {
+				live = append(live, node.ID)
+			}
+		}
+		return sim.NewPeerGraph(live, p.Graph.NeighborIDs, applied), nil
+	}
+
+	nodes, err := p.running.Nodes(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	peers := make(map[int][]int)
 	for _, node := range nodes {
 		if node.State != cluster.NodeDead {
-			overlay[node.ID] = node.Peers
+			live = append(live, node.ID)
+			peers[node.ID] = node.Peers
 		}
 	}
-	if len(overlay) > 0 {
-		overlay.SetMetrics(r, p.Faults)
-	}
-	return nil
+	return sim.NewPeerGraph(live, func(id int) []int { return peers[id] }, applied), nil
 }
 
 // crashToDetect returns the crash whose detection gossip compare measures: the last eighth of the nodes crash. It

@@ -249,7 +249,7 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 	if err := p.collectNodeValues(ctx, &real.Result); err != nil {
 		return err
 	}
-	if p.Protocol.HasOverlay() {
+	if p.MeasuresGraph() {
 		if err := p.measureOverlay(ctx, &real.Result); err != nil {
 			return err
 		}

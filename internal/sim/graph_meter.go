@@ -1,0 +1,133 @@
+package sim
+
+import (
+	"context"
+
+	"gossip/internal/core/gossip"
+)
+
+// MaxUnequalViews is the most live nodes with full views whose graph is measured while some of them lack a live peer.
+// Such a graph must store nearly all pairs of nodes.
+const MaxUnequalViews = 5000
+
+// graphMeter reads the PeerGraph of a simulation, and keeps the last sample of its metrics.
+type graphMeter struct {
+	sim *simulation
+	ctx context.Context // the context of the run; one measurement can take many seconds
+
+	sample  *Result    // the metrics of the last sample; nil before the first
+	sampled *PeerGraph // the graph of that sample
+	applied int        // faults.applied at that sample
+}
+
+func (m *graphMeter) prepare(ctx context.Context, s *simulation) { *m = graphMeter{sim: s, ctx: ctx} }
+
+// setGraphMetrics sets the metrics of the graph at the end of the run.
+func (s *simulation) setGraphMetrics(r *Result) {
+	switch {
+	case !s.cfg.MeasuresGraph():
+	case s.graph.sample != nil && !s.cfg.Protocol.HasOverlay(): // the samples have all metrics that the end needs
+		s.sampleGraphMetrics(r)
+	default:
+		_ = r.SetGraphMetrics(s.graph.ctx, s.cfg, s.graph.read()) // the run checks its context
+	}
+}
+
+// sampleGraphMetrics sets the requested metrics of the graph. It computes them only if the graph has changed since the
+// last sample.
+func (s *simulation) sampleGraphMetrics(r *Result) {
+	m := &s.graph
+	wanted := s.cfg.requestedGraphMetrics()
+	hasSameFaults := m.sample != nil && m.applied == s.faults.applied
+	if hasSameFaults && !s.members.on { // only faults change the graph of static peers
+		r.copyMetrics(wanted, m.sample)
+		return
+	}
+
+	g := m.read()
+	if !hasSameFaults || !g.hasSameLinks(m.sampled) {
+		sample, err := g.measure(m.ctx, wanted)
+		if err != nil {
+			return // the run checks its context
+		}
+		m.sample, m.sampled = sample, g
+		m.applied = s.faults.applied
+	}
+	r.copyMetrics(wanted, m.sample)
+}
+
+// read returns the current graph. It returns a graph without nodes, which has no metrics, instead of one that exceeds
+// MaxUnequalViews.
+func (m *graphMeter) read() *PeerGraph {
+	s := m.sim
+	applied := s.cfg.Faults[:s.faults.applied]
+	live := make([]int, 0, s.faults.live)
+	for i := range s.n {
+		if !s.faults.down(uint32(i)) {
+			live = append(live, i+1)
+		}
+	}
+
+	if !s.members.on && s.peers.isComplete {
+		return completePeerGraph(live, 0, applied) // static peers have no metric dead_links
+	}
+	if s.members.on && !s.cfg.Protocol.HasOverlay() {
+		if deadLinks, isComplete := m.checkFullViews(live); isComplete {
+			return completePeerGraph(live, deadLinks, applied)
+		}
+		if len(live) > MaxUnequalViews {
+			live = nil
+		}
+	}
+	return NewPeerGraph(live, m.peerReader(), applied)
+}
+
+// peerReader returns a function that lists the IDs of a node's peers. Once the run is canceled, it lists none.
+func (m *graphMeter) peerReader() func(id int) []int {
+	s := m.sim
+	var ids []int
+	return func(id int) []int {
+		ids = ids[:0]
+		switch {
+		case m.ctx.Err() != nil:
+		case s.members.on:
+			peers := s.nodes[id-1].Peers()
+			for k := range peers.Len() {
+				ids = append(ids, int(peers.At(k)))
+			}
+		default: // the topology has the same peers as the nodes, in much less memory
+			neighbors := s.cfg.Graph.Neighbors(id - 1)
+			for k := range neighbors.Len() {
+				ids = append(ids, neighbors.At(k)+1)
+			}
+		}
+		return ids
+	}
+}
+
+// checkFullViews reports whether each live node has all others as peers. If so, it also returns the number of links to
+// crashed peers. It asks the nodes only about the crashed nodes, so it need not visit all pairs.
+func (m *graphMeter) checkFullViews(live []int) (deadLinks int, isComplete bool) {
+	s := m.sim
+	var crashed []gossip.NodeID
+	for i := range uint32(s.n) {
+		if s.faults.down(i) {
+			crashed = append(crashed, gossip.NodeID(i+1))
+		}
+	}
+
+	for _, id := range live {
+		node := &s.nodes[id-1]
+		livePeers := node.Peers().Len()
+		for _, other := range crashed {
+			if node.IsPeer(other) {
+				livePeers--
+				deadLinks++
+			}
+		}
+		if livePeers < len(live)-1 || m.ctx.Err() != nil {
+			return 0, false
+		}
+	}
+	return deadLinks, true
+}
