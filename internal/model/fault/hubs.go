@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
-	"gossip/topology"
 )
 
 // This file defines the hubs of a network: the nodes with the most peers.
@@ -14,8 +13,15 @@ import (
 // because the nodes of a fault are chosen before the fault happens. Nil means that all nodes have the same number.
 type Degrees func(id int) int
 
+// Graph has the methods of a topology.Graph that DegreesIn needs. Importing that package would link its libraries into
+// the program of a node.
+type Graph interface {
+	Index(id int) (int, bool)
+	Degree(index int) int
+}
+
 // DegreesIn returns the degrees of the nodes of a graph.
-func DegreesIn(graph *topology.Graph) Degrees {
+func DegreesIn(graph Graph) Degrees {
 	return func(id int) int {
 		index, _ := graph.Index(id)
 		return graph.Degree(index)
