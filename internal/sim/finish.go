@@ -31,7 +31,7 @@ func partOf(m Metric) part {
 		return (*simulation).setCounts
 	case m.isOfPlugin():
 		return (*simulation).setMeasurements
-	case m.isOfGraph():
+	case m.IsOfGraph():
 		return (*simulation).sampleGraphMetrics
 	case m.HasNeed(settings.Aggregation):
 		return (*simulation).setEstimateMetrics

@@ -46,7 +46,7 @@ func (s *simulation) sampleGraphMetrics(r *Result) {
 
 	g := m.read()
 	if !hasSameFaults || !g.hasSameLinks(m.sampled) {
-		sample, err := g.measure(m.ctx, wanted)
+		sample, err := g.measure(m.ctx, wanted, s.cfg.Among)
 		if err != nil {
 			return // the run checks its context
 		}

@@ -46,13 +46,12 @@ func (c Config) finalGraphMetrics() []Metric {
 // SetGraphMetrics sets the metrics of the graph at the end of a run. It fails only if the context ends.
 func (r *Result) SetGraphMetrics(ctx context.Context, cfg Config, g *PeerGraph) error {
 	wanted := cfg.finalGraphMetrics()
-	measured, err := g.measure(ctx, wanted)
+	measured, err := g.measure(ctx, wanted, cfg.Among)
 	if err != nil {
 		return err
 	}
 	r.copyMetrics(wanted, measured)
 
-	// Config.Among limits only the rows. The metrics describe the graph as a whole.
 	rows := Request{Metrics: cfg.Request.RowMetrics(PerNode), Per: PerNode}
 	r.SetNodeValue(rows, "degree", g.values(g.degrees, cfg.IsAmong))
 	r.SetNodeValue(rows, "in_degree", g.values(g.inDegrees, cfg.IsAmong))
@@ -66,16 +65,16 @@ func (r *Result) copyMetrics(wanted []Metric, from *Result) {
 	}
 }
 
-// measure returns a result that has at least the wanted metrics, and computes no costly metric that is not wanted. It
-// fails only if the context ends.
-func (g *PeerGraph) measure(ctx context.Context, wanted []Metric) (*Result, error) {
+// measure returns a result that has at least the wanted metrics, and computes no costly metric that is not wanted.
+// among is Config.Among, which limits only the value degree. measure fails only if the context ends.
+func (g *PeerGraph) measure(ctx context.Context, wanted []Metric, among []int) (*Result, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
 	return parallel.Interruptible(ctx, func() (*Result, error) {
 		r, q := new(Result), Request{Metrics: wanted}
 		if len(g.ids) > 0 {
-			g.setDegreeMetrics(r, q)
+			g.setDegreeMetrics(r, q, among)
 			g.setShapeMetrics(r, q)
 		}
 		return r, nil
@@ -93,9 +92,10 @@ func (g *PeerGraph) values(compute func() []int, includes func(id int) bool) ite
 	}
 }
 
-func (g *PeerGraph) setDegreeMetrics(r *Result, q Request) {
+func (g *PeerGraph) setDegreeMetrics(r *Result, q Request, among []int) {
+	isAmong := func(id int) bool { return among == nil || isListed(among, id) }
 	all := func(int) bool { return true }
-	r.SetNodeValue(q, "degree", g.values(g.degrees, all))
+	r.SetNodeValue(q, "degree", g.values(g.degrees, isAmong))
 	r.SetNodeValue(q, "in_degree", g.values(g.inDegrees, all))
 	if q.Has("in_degree_sd") {
 		r.Set("in_degree_sd", deviationOfCounts(g.inDegrees()))

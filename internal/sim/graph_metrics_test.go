@@ -20,7 +20,7 @@ import (
 // MeasurePeers returns all metrics of the graph of some live nodes. peers has the IDs of their peers, by ID.
 func MeasurePeers(t *testing.T, peers map[int][]int, applied fault.Timeline) Result {
 	g := NewPeerGraph(slices.Sorted(maps.Keys(peers)), func(id int) []int { return peers[id] }, applied)
-	r, err := g.measure(t.Context(), Metrics())
+	r, err := g.measure(t.Context(), Metrics(), nil)
 	require.NoError(t, err)
 	return *r
 }
@@ -131,9 +131,9 @@ func TestACompleteGraphMeasuresLikeOneThatStoresItsLinks(t *testing.T) {
 		cfg := withFaults(t, nil, "full", n, seed, chosen...)
 
 		live := []int{1, 2, 3, 5, 6, 7, 8, 10, 11}
-		stored, err := NewPeerGraph(live, cfg.Graph.NeighborIDs, cfg.Faults).measure(t.Context(), Metrics())
+		stored, err := NewPeerGraph(live, cfg.Graph.NeighborIDs, cfg.Faults).measure(t.Context(), Metrics(), nil)
 		require.NoError(t, err)
-		implicit, err := completePeerGraph(live, 3*len(live), cfg.Faults).measure(t.Context(), Metrics())
+		implicit, err := completePeerGraph(live, 3*len(live), cfg.Faults).measure(t.Context(), Metrics(), nil)
 		require.NoError(t, err)
 		require.Equal(t, stored, implicit, "%q, seed %d", chosen, seed)
 	}
@@ -142,7 +142,7 @@ func TestACompleteGraphMeasuresLikeOneThatStoresItsLinks(t *testing.T) {
 func TestACompleteGraphOfAMillionNodes(t *testing.T) {
 	const n = 1_000_000
 	cfg := withFaults(t, nil, "full", n, 1, "cut 1..1000 -> 1001..3000", "partition 500001..600000")
-	r, err := completePeerGraph(slices.Collect(cfg.Graph.IDs()), 0, cfg.Faults).measure(t.Context(), Metrics())
+	r, err := completePeerGraph(slices.Collect(cfg.Graph.IDs()), 0, cfg.Faults).measure(t.Context(), Metrics(), nil)
 	require.NoError(t, err)
 	requireFigures(t, figures{
 		"degree": n - 1, "in_degree_sd": 0, "components": 2, "largest_component": 0.9,
@@ -155,7 +155,7 @@ func TestOnlyRequestedGraphMetricsAreMeasured(t *testing.T) {
 	assert.False(t, cfg.MeasuresGraph())
 
 	r, err := NewPeerGraph([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil).
-		measure(t.Context(), requestFor("", "components").Metrics)
+		measure(t.Context(), requestFor("", "components").Metrics, nil)
 	require.NoError(t, err)
 	requireFigures(t, figures{
 		"components": 1, "clustering": noValue, "path_length": noValue, "one_sided": noValue, "degree": noValue,
@@ -175,6 +175,9 @@ func TestRowsOfDegrees(t *testing.T) {
 	want := Column{{2, 2}, {3, 1}, {5, 0}}
 	assert.Equal(t, Rows{"degree": want, "in_degree": want}, r.Rows)
 	requireFigures(t, figures{"degree": 1}, r)
+
+	cfg.Among = []int{2}
+	requireFigures(t, figures{"degree": 2, "in_degree": 1}, run(t, cfg))
 }
 
 func TestGraphMetricsOverTime(t *testing.T) {

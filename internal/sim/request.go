@@ -86,10 +86,11 @@ func (m Metric) changesOverTime() bool {
 // isOfPlugin reports whether a protocol or a membership defines the metric, or the value of which it is a statistic.
 func (m Metric) isOfPlugin() bool { return m.scope == nil }
 
-// isOfGraph reports whether the metric describes the graph that the live nodes and their peers form.
-func (m Metric) isOfGraph() bool { return m.scope == ofGraph || m.scope == ofOverlay }
+// IsOfGraph reports whether the metric describes the graph that the live nodes and their peers form.
+func (m Metric) IsOfGraph() bool { return m.scope == ofGraph || m.scope == ofOverlay }
 
 // isOfMembership reports whether a membership changes the metric from one of its periods to the next.
 func (m Metric) isOfMembership() bool {
-	return m.isOfGraph() || m.HasNeed(settings.Membership) || strings.HasPrefix(m.Owner(), "membership ")
+	isOwn := m.HasNeed(settings.Membership) || strings.HasPrefix(m.Owner(), "membership ")
+	return isOwn || m.IsOfGraph() || m.Name == "sent_bytes"
 }

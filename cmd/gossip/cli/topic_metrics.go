@@ -30,13 +30,12 @@ func metricGroups() []metricGroup {
 		writes
 		ownedByPlugin
 	)
-	const graphPrefix = "graph: "
 	groups := []metricGroup{
 		spreading:     {title: "Protocols that spread messages"},
 		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
 		learning:      {title: "Protocols that train a model", prefix: "learning: "},
 		anyProtocol:   {title: "All protocols"},
-		graph:         {title: "The graph of the live nodes and their peers, at the end of any run", prefix: graphPrefix},
+		graph:         {title: "The graph of the live nodes and their peers, at the end of any run", prefix: "graph: "},
 		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
 		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
 		ownedByPlugin: {title: "Single protocols and memberships"},
@@ -47,7 +46,7 @@ func metricGroups() []metricGroup {
 		switch {
 		case m.Owner() != "":
 			group = &groups[ownedByPlugin]
-		case strings.HasPrefix(m.Doc, graphPrefix):
+		case m.IsOfGraph() && !m.HasNeed(settings.Membership):
 			group = &groups[graph]
 		case m.HasNeed(settings.Membership):
 			group = &groups[membership]

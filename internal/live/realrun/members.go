@@ -12,9 +12,9 @@ import (
 	"gossip/internal/sim"
 )
 
-// measureOverlay sets the metrics of the graph that the live nodes and their peers form.
-func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
-	graph, err := p.peerGraph(ctx, p.Faults)
+// measureGraph sets the metrics of the graph that the live nodes and their peers form. applied is as for peerGraph.
+func (p *processes) measureGraph(ctx context.Context, r *sim.Result, applied fault.Timeline) error {
+	graph, err := p.peerGraph(ctx, applied)
 	if err != nil {
 		return err
 	}

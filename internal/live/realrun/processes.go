@@ -250,7 +250,7 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 		return err
 	}
 	if p.MeasuresGraph() {
-		if err := p.measureOverlay(ctx, &real.Result); err != nil {
+		if err := p.measureGraph(ctx, &real.Result, p.Faults); err != nil {
 			return err
 		}
 	}
@@ -258,7 +258,7 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 		return nil
 	}
 
-	// traceAll resumes paused nodes, so it must come after measureOverlay.
+	// traceAll resumes paused nodes, so it must come after measureGraph.
 	real.messages, err = p.traceAll(ctx, real.accepted)
 	if err != nil {
 		return err

@@ -75,9 +75,9 @@ func TestRowsAreThoseOfTheSimulator(t *testing.T) {
 }
 
 // runReal makes one run as gossip run does.
-func runReal(t *testing.T, args string) *sim.Result {
+func runReal(t *testing.T, args string, more ...string) *sim.Result {
 	t.Helper()
-	sweep, err := scenario.ParseFor(settings.Run, nil, strings.Fields(args)...)
+	sweep, err := scenario.ParseFor(settings.Run, nil, append(strings.Fields(args), more...)...)
 	require.NoError(t, err)
 	d, err := experiment.NewDesign(sweep)
 	require.NoError(t, err)
@@ -125,6 +125,13 @@ func TestRealNodesComputeASum(t *testing.T) {
 	assert.InDelta(t, 6, metricOf(t, r, "true_value"), 0)
 	assert.InDelta(t, 6, metricOf(t, r, "estimate"), 0.01)
 	assert.InDelta(t, 6, r.Series["estimate_min"].At(math.Inf(1)), 0.01)
+}
+
+func TestACrashSplitsALineOfRealNodes(t *testing.T) {
+	t.Parallel()
+	r := runReal(t, "line -n 3 --protocol dedup --per time --metrics components", "--fault", "crash 2")
+
+	assert.InDelta(t, 2, r.Series["components"].At(math.Inf(1)), 0)
 }
 
 func TestTheTotalOfAnIdleRunHasAllThatWasSampled(t *testing.T) {

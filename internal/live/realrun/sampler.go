@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/base/wait"
+	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -146,6 +147,11 @@ func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
 	p.setMeasurements(r, s.reports)
 	p.setTraffic(r, s.reports, 1) // the rate of traffic is not per message
 	p.setSentBytes(r, s.reports)
+
+	if slices.ContainsFunc(p.Request.Metrics, sim.Metric.IsOfGraph) {
+		applied := slices.DeleteFunc(slices.Clone(p.Faults), func(c fault.Change) bool { return c.At > at })
+		_ = p.measureGraph(ctx, r, applied) // after an error, this sample has no value
+	}
 	return r
 }
 

@@ -25,7 +25,8 @@ var statusValues = []string{
 
 // IsPolled reports whether a real run gets the curve of a metric by asking the nodes again and again.
 func IsPolled(m sim.Metric) bool {
-	return slices.Contains(countsOfPackets, m.Name) || slices.Contains(statusValues, m.Base()) || m.Owner() != ""
+	isInStatus := slices.Contains(statusValues, m.Base()) || m.Owner() != ""
+	return isInStatus || m.IsOfGraph() || slices.Contains(countsOfPackets, m.Name)
 }
 
 func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }

@@ -242,8 +242,8 @@ func (s *Scenario) outputRows() []settings.Row {
 			Name: "among",
 			Help: "limit the metrics to some `nodes`: deliveries and traffic at them, suspicions and false " +
 				"alarms about them; write them as in a fault, like '10% hubs', or unaffected (named by no fault), " +
-				"affected, or for topology dial, reachable or unreachable; the overlay and the shared state are " +
-				"measured as a whole",
+				"affected, or for topology dial, reachable or unreachable; the shared state and the graph, except " +
+				"degree, are measured as a whole",
 			Form:    settings.Single,
 			Domain:  settings.Text("a choice of nodes"),
 			Example: "2..4",
