@@ -226,10 +226,9 @@ func (s *Scenario) outputRows() []settings.Row {
 			Name: "per",
 			Help: "`kind` of the rows of the results and of the plot: time, node, message or run " +
 				"(default: one row for each point of a sweep)",
-			Var:      per,
-			Example:  "run",
-			For:      settings.Sweeps,
-			Everyday: settings.Sweeps,
+			Var:     per,
+			Example: "run",
+			For:     settings.Sweeps,
 		},
 		{
 			Name:    "against",
