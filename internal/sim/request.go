@@ -86,6 +86,12 @@ func (m Metric) changesOverTime() bool {
 // isOfPlugin reports whether a protocol or a membership defines the metric, or the value of which it is a statistic.
 func (m Metric) isOfPlugin() bool { return m.scope == nil }
 
+// NeedsRequest reports whether a run may lack the metric merely because its request does not have it.
+func (m Metric) NeedsRequest() bool {
+	isStatistic := m.Base() != m.Name
+	return isStatistic || m.IsOfGraph() || m.isBuiltInAmong([]string{"t", "hop", "load", "sent_bytes", "view_accuracy"})
+}
+
 // IsOfGraph reports whether the metric describes the graph that the live nodes and their peers form.
 func (m Metric) IsOfGraph() bool { return m.scope == ofGraph || m.scope == ofOverlay }
 

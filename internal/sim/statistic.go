@@ -47,6 +47,12 @@ func (m Metric) Base() string {
 	return m.Name[:cut]
 }
 
+// IsPercentile reports whether the metric is a percentile of the value of Base.
+func (m Metric) IsPercentile() bool {
+	_, isPercentile := m.statistic().percent()
+	return isPercentile
+}
+
 // statistic returns what the metric computes from the value of Base.
 func (m Metric) statistic() statistic {
 	suffix := strings.TrimPrefix(m.Name, m.Base())
