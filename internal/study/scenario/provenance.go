@@ -108,6 +108,8 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 	switch flag {
 	case topologyKey:
 		return nil // the topology always comes first, whatever its axes are
+	case "metric":
+		return nil // the flag is not a setting
 	case "param":
 		for _, param := range s.Params {
 			names = append(names, s.paramKey(param.Name))
@@ -178,6 +180,9 @@ func (w *Sweep) repeatingFlags(runs int) []string {
 		if s.IsGiven(name) {
 			flags = append(flags, name+"="+s.Text(name))
 		}
+	}
+	if s.Metric != "" && s.MetricIsColumn() {
+		flags = append(flags, "metric="+s.Metric)
 	}
 	return flags
 }

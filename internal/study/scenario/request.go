@@ -26,6 +26,9 @@ func (s *Scenario) ListsRuns() bool {
 	return s.Per == sim.PerRun || (s.Per == "" && s.IsOn("every-run"))
 }
 
+// MetricIsColumn reports whether --metric chooses a column of the results, and not only what a plot shows.
+func (s *Scenario) MetricIsColumn() bool { return s.Per != "" || s.against != "" }
+
 // setRequests tells the runs of each point what to measure.
 func (w *Sweep) setRequests() (err error) {
 	s := w.Scenario
@@ -46,6 +49,7 @@ func (w *Sweep) setRequests() (err error) {
 	if s.ShowsAll && !s.HasRows() {
 		requested = appendNew(requested, sim.Metrics()...)
 	}
+	requested = appendNew(slices.Clip(requested), w.listingMetrics()...)
 
 	for _, p := range w.Points {
 		possible := slices.DeleteFunc(slices.Clone(requested), func(m sim.Metric) bool { return !p.CanHave(m) })
@@ -102,6 +106,10 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 	if s.IsOn("every-run") {
 		return nil, problem.Usagef("--every-run and --per %s ask for different rows", s.Per).WithHint("omit one of them")
 	}
+	if w.Baseline != nil {
+		return nil, problem.Usagef("--baseline compares whole runs, and not the rows of --per %s", s.Per).
+			WithHint("omit one of the two flags, or use --per run")
+	}
 	if s.Per == sim.PerMessage && !w.AnyPoint(Point.Publishes) {
 		return nil, problem.Usagef("--per message: the runs have no messages").
 			WithHint("use --per time, node or run")
@@ -121,6 +129,24 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 	return named, nil
 }
 
+// listingMetrics returns the metrics that the runs must add to RowMetrics, so that the rows include the nodes without a
+// value. Each node that counts has a value of these metrics.
+func (w *Sweep) listingMetrics() (metrics []sim.Metric) {
+	if w.Scenario.Per != sim.PerNode {
+		return nil
+	}
+
+	for _, m := range w.RowMetrics {
+		switch {
+		case m.Name == "t" || m.Name == "hop":
+			metrics = append(metrics, MetricNamed("coverage"))
+		case m.Name == "estimate" || m.Name == "view_accuracy" || m.Owner() != "":
+			metrics = append(metrics, MetricNamed("load"))
+		}
+	}
+	return w.withRows(metrics)
+}
+
 // withRows returns those of the metrics that have rows in some runs of the sweep.
 func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
 	return slices.DeleteFunc(metrics, func(m sim.Metric) bool {
@@ -132,7 +158,9 @@ func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
 // defaultRowMetrics returns the metrics of the rows if the user names none, most important first. The caller drops those
 // that do not apply.
 func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
-	hasOverlay := w.AnyPoint(func(p Point) bool { return p.Setup.Protocol.HasOverlay() })
+	hasOverlay := w.AnyPoint(func(p Point) bool {
+		return p.Setup.Protocol.HasOverlay() && !p.Setup.Protocol.Membership().FullView
+	})
 	isAboutMembership := !w.AnyPoint(Point.Publishes) || !w.Scenario.IsGiven("protocol")
 
 	var ofMembership, ofWork []string
