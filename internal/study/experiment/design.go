@@ -16,6 +16,8 @@ type Design struct {
 	Runs    int // the number of runs per point
 	Workers int // the number of concurrent runs, see Fit; 0 means one per processor
 
+	Shard Shard // the shard whose rows Fit must count; the zero value means all runs
+
 	// Make makes one run, which may consist of several simulations with the same seed. Several goroutines call Make at
 	// once.
 	Make func(context.Context, *sim.Worker, sim.Config) (Run, error)
@@ -57,6 +59,7 @@ func (d *Design) estimate(p scenario.Point) (int64, time.Duration) {
 
 	memory, runTime := estimateMembership(s)
 	memory += estimateMemory(s, s.Topology.N, edges)
+	memory += estimateRequest(s)
 	runTime += estimateTime(s.Protocol, s.Topology.N, edges, s.Load.Count, s.Load.Relays)
 	runTime += time.Duration(topicLists(s, edges) * float64(timePerTopicList))
 	runTime += estimateDigests(s)

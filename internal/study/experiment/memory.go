@@ -23,23 +23,31 @@ const largePagesFrom = 64 << 20
 // GCPercent returns the percentage for the garbage collector that suits the runs.
 func (d *Design) GCPercent() int {
 	const mediumFrom, largeFrom = 64 << 20, 256 << 20 // bytes
-	switch {
-	case d.memory < mediumFrom:
+	_, rows := d.estimateRows()
+	switch memory := d.memory + rows; {
+	case memory < mediumFrom:
 		return GCSmallRuns
-	case d.memory < largeFrom:
+	case memory < largeFrom:
 		return gcMediumRuns
 	}
 	return gcLargeRuns
 }
 
 // Fit sets Workers to the number of runs that fit into the available bytes at the same time, but at most one per
-// processor. It fails if not even one run fits. For large runs, it also asks the kernel for large pages.
+// processor. It fails if not even one run fits, together with the rows of --per. For large runs, it also asks the
+// kernel for large pages.
 func (d *Design) Fit(available int64) error {
 	available = min(available, math.MaxInt) // the address space of a 32-bit program
 	if d.memory > available {
 		return problem.Usagef("one run needs about %s of memory, but only %s is available",
 			text.RoundSize(d.memory), text.RoundSize(available)).WithHint(d.memoryHint())
 	}
+
+	_, rows := d.estimateRows()
+	if rows > available-d.memory {
+		return d.rowsError(available)
+	}
+	available -= rows
 
 	d.Workers = min(runtime.GOMAXPROCS(0), d.Runs*len(d.Points))
 	if d.memory > 0 {

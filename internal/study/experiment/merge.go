@@ -32,9 +32,13 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 	if err != nil {
 		return nil, nil, err
 	}
+	hasOwnFlags := len(s.GivenFlags().Display) > 0
 	sweep, err := s.Restore(parts[0].Description)
 	if err == nil {
 		d, err = NewDesign(sweep)
+	}
+	if err != nil && hasOwnFlags && canRestore(parts[0]) {
+		return nil, nil, err // the flags of the merge are wrong, and not the part
 	}
 	if err != nil {
 		return nil, nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
@@ -47,7 +51,18 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 			return nil, nil, err
 		}
 	}
+	if err := checkRequests(parts, d); err != nil {
+		return nil, nil, err
+	}
 	return d, made, nil
+}
+
+// canRestore reports whether the settings of a part are valid without any flag that chooses how results are shown.
+func canRestore(p *Part) bool {
+	description := p.Description
+	description.Display = nil
+	_, err := scenario.Simulation().Restore(description)
+	return err == nil
 }
 
 // readParts returns all parts of one sweep, in the order of their shards.

@@ -49,8 +49,9 @@ type Part struct {
 	Shard
 	Version string `json:"version"` // the version of the program
 	scenario.Description
-	Runs     []partRun `json:"runs"`
-	Checksum string    `json:"checksum"` // the SHA-256 of all other fields
+	Request  partRequest `json:"request,omitzero"`
+	Runs     []partRun   `json:"runs"`
+	Checksum string      `json:"checksum"` // the SHA-256 of all other fields
 
 	path string // the file from which the part was read
 }
@@ -85,7 +86,7 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 		return nil, err
 	}
 
-	p := &Part{Shard: shard, Version: d.Version, Description: d.Describe()}
+	p := &Part{Shard: shard, Version: d.Version, Description: d.Describe(), Request: d.partRequest()}
 	for _, i := range indexes {
 		run := made[i]
 		metrics := make(map[string]float64)
