@@ -30,3 +30,6 @@ func addNodesAlias(cmd *cobra.Command, nodes *int) {
 		return nil
 	}
 }
+
+// hideEveryRun removes --every-run from the help of simulate and run, which has --per run in its place.
+func hideEveryRun(cmd *cobra.Command) { cmd.Flags().Lookup("every-run").Hidden = true }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
@@ -48,16 +49,22 @@ Each number in a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip 
 more on sweeps and for scenario files.
 
 Without --metrics, the text has the metrics that fit the settings: detection times and false positives for a membership
-with a crash, agreement for writes, convergence for aggregation, and otherwise coverage and delivery times. A sweep
-shows as many of them as fit 80 columns. --metrics all shows every metric, every parameter and the deliveries at each
-hop. JSON and CSV have all metrics unless --metrics names some. A letter after a value refers to a line below the table.
-The text shows the two most important notes, and JSON has all.
+with a crash, agreement for writes, the estimate and its convergence for aggregation, and otherwise coverage and
+delivery times. A sweep shows as many of them as fit 80 columns. --metrics all shows every metric, every parameter and
+the deliveries at each hop. A letter after a value refers to a line below the table. The text shows the two most
+important notes, and JSON has all.
+
+--per gives a row to each time, message, node or run, and --metrics or --metric chooses the columns. Times and messages
+have means over the runs, and traffic over time is a rate. A long table shows only some times or messages, or the
+distribution over the nodes or runs. JSON and CSV have all rows.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor
   gossip simulate --protocol rumor --param k=1..5 --synchronous
   gossip simulate --protocol dedup --fault 'crash 0..50%:10%' --plot crash.svg
   gossip simulate -n 500 --protocol dedup,gossipsub --size 256KB --upload 20Mbit
+  gossip simulate --protocol push,pull --synchronous --per time --metric residue
+  gossip simulate --protocol rumor --per node --metrics t,sent_bytes -o csv
   gossip simulate --preset consul-lan -n 100 --fault 'crash 7 at 1s'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -89,7 +96,7 @@ The text shows the two most important notes, and JSON has all.
 
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
-	for _, other := range []string{"trace", "plot", "output", "among"} {
+	for _, other := range []string{"trace", "plot", "output", "among", "per", "against"} {
 		markExclusive(cmd, "ui", other)
 	}
 	return cmd
@@ -114,6 +121,7 @@ func sweepFlagGroups() []flagGroup {
 func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command) {
 	fs := cmd.Flags()
 	o.addTo(cmd, command)
+	hideEveryRun(cmd)
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write every event of the first run to a trace `file` for gossip replay")
 
@@ -147,7 +155,23 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 		"plot":        completeFiles(append(drawingEndings(), "csv")...),
 		"metric":      completeMetrics,
 		"metrics":     completeMetrics,
+		"per":         completeWords("time", "node", "message", "run"),
+		"against":     completeAgainst,
 	})
+}
+
+// completeAgainst offers the flags that the command line sweeps, and the metrics.
+func completeAgainst(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var swept []cobra.Completion
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		list, isList := f.Value.(*distinctValue) // see prepareCompletion
+		if isList && len(list.Value.(*settings.Flag).Values) > 1 {
+			swept = append(swept, f.Name)
+		}
+	})
+
+	metrics, directive := completeMetrics(cmd, args, word)
+	return append(swept, metrics...), directive
 }
 
 func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -173,6 +197,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if err := opts.check(d); err != nil {
 		return err
 	}
+	d.Shard = opts.shard
 	if err := d.Fit(proc.LimitHeap()); err != nil {
 		return err
 	}
@@ -233,7 +258,8 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
 	// Look at the flags before the merge, which fills in the options from the files of the shards.
-	hasFigureFlag := opts.figureStyle.firstGiven() != "" || opts.Metric != "" || opts.Chart != ""
+	hasFigureFlag := opts.figureStyle.firstGiven() != "" || opts.Chart != ""
+	hasMetricFlag := opts.Metric != ""
 	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // reading from a pipe may block
 		d, made, err := experiment.Merge(opts.Scenario, paths)
 		if err != nil {
@@ -245,10 +271,14 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 		return err
 	}
 
+	hasFigureFlag = hasFigureFlag || (hasMetricFlag && !opts.MetricIsColumn())
 	if opts.plot == "" && !hasFigureFlag {
 		// No figure is wanted, so drop the figure options that the shards have recorded.
 		opts.figureStyle = figureStyle{}
-		opts.Metric, opts.Chart = "", ""
+		opts.Chart = ""
+		if !opts.MetricIsColumn() {
+			opts.Metric = ""
+		}
 	}
 
 	if err := opts.check(results.Design()); err != nil {
@@ -266,6 +296,10 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	switch c.output {
 	case outputJSON:
+		if o.HasRows() {
+			printJSONWithRows(c, r)
+			return nil
+		}
 		return c.printJSON(r.Result())
 	case outputCSV:
 		for _, note := range r.CSVNotes() {
@@ -278,19 +312,41 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 		for _, note := range r.LaTeXNotes() {
 			c.note("%s", note)
 		}
-		o.noteOmittedRuns(c)
+		o.noteOmissions(c)
 		return r.WriteLaTeX(c.out)
 	default:
-		o.noteOmittedRuns(c)
+		o.noteOmissions(c)
 		return r.WriteMarkdown(c.out)
 	}
 }
 
-// noteOmittedRuns says that a table in LaTeX or Markdown ignores --every-run.
-func (o *simulateOptions) noteOmittedRuns(c *cli) {
-	if o.IsOn("every-run") {
+// noteOmissions says what a table in LaTeX or Markdown leaves out, because it has either runs or points.
+func (o *simulateOptions) noteOmissions(c *cli) {
+	if o.ListsRuns() && o.Per == "" {
 		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
 	}
+	if o.Per != "" && o.IsGiven("baseline") {
+		c.note("note: with --per run, -o %s has no differences from the baseline; omit --per for them", c.output)
+	}
+}
+
+// printJSONWithRows prints the rows one by one, because a copy of all of them could exceed the memory.
+func printJSONWithRows(c *cli, r *report.Report) {
+	result := r.Result()
+	out := jsonStream{s: &c.streams}
+	out.open(struct {
+		report.Result
+		Points []any `json:"points"` // hides the points of the result, so that the list is the last field
+	}{result, []any{}})
+
+	for i, point := range result.Points {
+		out.open(point)
+		for row := range r.RowResults(i) {
+			out.value(row)
+		}
+		out.close()
+	}
+	out.end()
 }
 
 // check verifies, before any run is made, that the results can be shown and written as the flags ask.

@@ -31,7 +31,7 @@ type simulateOptions struct {
 
 // checkFigure refuses a --plot that cannot be drawn.
 func (o *simulateOptions) checkFigure(d *experiment.Design) error {
-	if o.plot == "" && o.Metric != "" {
+	if o.plot == "" && o.Metric != "" && !o.MetricIsColumn() {
 		return problem.Usagef("--metric needs --plot").
 			WithHint("add --plot FILE, or use --metrics to choose the metrics to print")
 	}

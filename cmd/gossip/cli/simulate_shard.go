@@ -44,7 +44,7 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	// Choose a figure even without --plot. The runs then record the figure's data, which --merge may need for a plot.
 	// A failure matters only if the flags of this command ask for a figure.
 	figureErr := o.chooseFigure(d)
-	wantsFigure := o.plot != "" || o.Metric != "" || o.Chart != ""
+	wantsFigure := o.plot != "" || o.Chart != "" || (o.Metric != "" && !o.MetricIsColumn())
 	if figureErr != nil && wantsFigure {
 		return figureErr
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/sim"
 )
 
 // This file has the notes that add facts to a result, without changing how it is to be read.
@@ -41,7 +42,8 @@ func (r *Report) runLengthNotes(shown []string) []string {
 		}
 	}
 
-	if len(means) == 0 || len(r.design.Scenario.FaultTexts()) == 0 {
+	isAveragedOverRun := len(means) > 0 && r.rowKind() != sim.PerTime
+	if !isAveragedOverRun || len(r.design.Scenario.FaultTexts()) == 0 {
 		return nil
 	}
 	return []string{"the reaction to faults is averaged over the whole run, so the length of the run affects " +

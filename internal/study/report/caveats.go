@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/trace"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -22,33 +23,52 @@ type caveat struct {
 	metrics []string // the metrics that the caveat can concern; nil means all
 	applies func(p Summary, metric string) bool
 
-	isWarning bool // see note.isWarning
+	notWith   []sim.Per // the kinds of rows that do not have the problem
+	isWarning bool      // see note.isWarning
 }
 
 // reachedOnlyMetrics names the times that are means or maxima over the nodes that a message has reached.
 func reachedOnlyMetrics() []string { return []string{"t_avg", "t_urgent", "t_ordinary", "t_last"} }
+
+// likeMetric returns the name of a metric that has the same caveats, and lacks a value for the same reasons. A
+// statistic follows its value of nodes, but those of t and hop follow the metrics that sum them up in the same way.
+func likeMetric(name string) string {
+	m := scenario.MetricNamed(name)
+	switch base := m.Base(); {
+	case base != "t" && base != "hop":
+		return cmp.Or(base, name)
+	case m.IsPercentile():
+		return "t_50"
+	case base == "t":
+		return "t_avg"
+	}
+	return "mean_hop"
+}
 
 // allCaveats lists the caveats, the most important first.
 func (r *Report) allCaveats() []caveat {
 	return []caveat{{
 		text:    "the estimates are biased, because mass was lost or added",
 		hint:    "see mass_error",
-		metrics: []string{"relative_error"},
+		metrics: []string{"relative_error", "estimate"},
 		applies: func(p Summary, _ string) bool { return p.isBiasedByMass() },
 	}, {
 		text:    "the time limit cut short METRICS",
 		hint:    "raise --until",
 		applies: r.isCutShort,
+		notWith: []sim.Per{sim.PerTime},
 	}, {
 		text:      "times count only the nodes reached, and some runs had a coverage below 95%",
 		metrics:   reachedOnlyMetrics(),
 		applies:   func(p Summary, _ string) bool { return p.missesNodes() },
+		notWith:   []sim.Per{sim.PerNode},
 		isWarning: true,
 	}, {
 		text:    "the means mix runs that spread with runs that stopped early",
-		hint:    "see --every-run",
+		hint:    "see --per run",
 		metrics: []string{"coverage", "residue"},
 		applies: func(p Summary, _ string) bool { return p.hasTwoGroups() },
+		notWith: []sim.Per{sim.PerRun, sim.PerNode},
 	}, {
 		text:    "the coverage includes late repair by reconciliation",
 		hint:    "--until sets a deadline",
@@ -59,6 +79,7 @@ func (r *Report) allCaveats() []caveat {
 		hint:    "--upload can give the origin one rate, as in 1=10MB",
 		metrics: append(reachedOnlyMetrics(), "t_50", "t_90", "t_99", "t_100"),
 		applies: func(p Summary, _ string) bool { return p.mixesOriginUploads() },
+		notWith: []sim.Per{sim.PerRun},
 	}, {
 		text:    "keep-alives waited behind large messages, so live nodes were declared dead",
 		hint:    "raise the rate or the membership's timeouts",
@@ -86,9 +107,13 @@ func (r *Report) caveats(shown []string) (notes []note) {
 
 // cellsOf returns the values of the shown metrics to which a caveat applies.
 func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
+	if slices.Contains(c.notWith, r.design.Scenario.Per) {
+		return nil
+	}
+
 	for i, p := range r.Points {
 		for _, metric := range shown {
-			canConcern := c.metrics == nil || slices.Contains(c.metrics, metric)
+			canConcern := c.metrics == nil || slices.Contains(c.metrics, likeMetric(metric))
 			if canConcern && p.Metrics[metric] != nil && c.applies(p, metric) {
 				cells = append(cells, cell{point: i, metric: metric})
 			}
@@ -101,7 +126,7 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 // of the metrics. It names the worst point instead.
 func (r *Report) missedNodesNotes(metrics ...string) []string {
 	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !p.missesNodes() })
-	isConcerned := func(metric string) bool { return slices.Contains(reachedOnlyMetrics(), metric) }
+	isConcerned := func(metric string) bool { return slices.Contains(reachedOnlyMetrics(), likeMetric(metric)) }
 	if len(withMisses) == 0 || !slices.ContainsFunc(metrics, isConcerned) {
 		return nil
 	}

@@ -12,6 +12,9 @@ import (
 
 // shownMetrics names the metrics in the table of results.
 func (r *Report) shownMetrics() []string {
+	if r.design.Scenario.Per != "" {
+		return scenario.MetricNames(r.rowTable().metrics)
+	}
 	if len(r.design.Swept) == 0 {
 		return scenario.MetricNames(r.rows())
 	}
@@ -21,6 +24,9 @@ func (r *Report) shownMetrics() []string {
 // notedMetrics names the metrics for which the other formats have notes: those of the text, and the main metrics for
 // which the text had no space.
 func (r *Report) notedMetrics() []string {
+	if r.design.Scenario.Per != "" {
+		return scenario.MetricNames(r.mainRowMetrics())
+	}
 	if len(r.design.Swept) == 0 {
 		return r.shownMetrics()
 	}
@@ -52,9 +58,9 @@ func (r *Report) rows() []sim.Metric {
 	return r.applicable(names)
 }
 
-// choosesMetrics reports whether the user has given --metrics.
+// choosesMetrics reports whether the user has chosen the metrics.
 func (r *Report) choosesMetrics() bool {
-	return r.design.Scenario.Metrics != nil || r.design.Scenario.ShowsAll
+	return r.chosenMetrics() != nil || r.design.Scenario.ShowsAll
 }
 
 // columns lists the metrics in a table of points or runs. These are the metrics of --metrics, or else as many of the
@@ -78,8 +84,8 @@ func (r *Report) columns() []sim.Metric {
 }
 
 // dispensableMetrics lists the main metrics in the order in which a table that is too wide omits them. The metrics that
-// mostly repeat another come first, and then the others from the right. The metric that a plot would show is not in the
-// list.
+// mostly repeat another come first, and then the others from the right. The list lacks the metrics that a plot would
+// show, and the result of an aggregation.
 func (r *Report) dispensableMetrics(main []string) []string {
 	secondary := []string{
 		"t_avg", "messages", "between_messages", "changed_held", "test_error_max", "detect_first", "false_positives",
@@ -87,6 +93,7 @@ func (r *Report) dispensableMetrics(main []string) []string {
 	}
 	fromRight := slices.Clone(main)
 	slices.Reverse(fromRight)
+	kept := []string{"estimate", "true_value", r.design.Against.Metric.Name}
 
 	var figure Figure
 	if i := slices.IndexFunc(r.design.Swept, scenario.Axis.IsNumeric); i >= 0 {
@@ -95,18 +102,18 @@ func (r *Report) dispensableMetrics(main []string) []string {
 	if name := r.design.Scenario.Metric; name != "" {
 		figure.metric = scenario.MetricNamed(name)
 	}
-	plotted := r.plottedMetric(figure).Name
+	kept = append(kept, r.plottedMetric(figure).Name)
 
 	return slices.DeleteFunc(append(secondary, fromRight...), func(name string) bool {
-		return name == plotted || !slices.Contains(main, name)
+		return slices.Contains(kept, name) || !slices.Contains(main, name)
 	})
 }
 
-// mainMetrics lists the metrics of --metrics, or else those that answer the question of the experiment.
+// mainMetrics lists the chosenMetrics, or else those that answer the question of the experiment.
 func (r *Report) mainMetrics() []sim.Metric {
 	d := r.design
-	if d.Scenario.Metrics != nil {
-		return d.Scenario.Metrics
+	if chosen := r.chosenMetrics(); chosen != nil {
+		return chosen
 	}
 
 	names := r.leadingMetrics()
@@ -134,7 +141,7 @@ func (r *Report) mainMetrics() []sim.Metric {
 	if d.Scenario.ShowsAll {
 		names = append(names, scenario.MetricNames(r.metrics())...)
 	}
-	return r.applicable(names)
+	return r.withAxisMetrics(r.applicable(names))
 }
 
 // applicable returns the named metrics that some run has or should have, without duplicates. A metric that should have

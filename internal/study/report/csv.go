@@ -13,11 +13,11 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// WriteCSV writes a line for each point, or with --every-run for each run.
+// WriteCSV writes a line for each point, or for each row of --per.
 func (r *Report) WriteCSV(out io.Writer) error {
 	w := textfile.NewCSVWriter(out)
-	if r.design.Scenario.IsOn("every-run") {
-		r.writeRuns(w)
+	if r.rowKind() != "" {
+		r.writeRows(w)
 	} else {
 		r.writePoints(w)
 	}
@@ -71,9 +71,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 
 	head := append(r.columnNames(settings), "runs", "runs_planned")
 	for _, m := range metrics {
-		for _, suffix := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
-			head = append(head, m.Name+suffix)
-		}
+		head = append(head, statColumns(m)...)
 	}
 	for _, end := range trace.Ends() {
 		head = append(head, "end_"+string(end))
@@ -98,42 +96,90 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 	}
 }
 
-// writeRuns writes a line for each run. A setting that has the same name as a metric, such as messages, gets a prefix.
-func (r *Report) writeRuns(w *textfile.CSVWriter) {
+// writeRows writes a line for each row of each point.
+func (r *Report) writeRows(w *textfile.CSVWriter) {
 	settings := r.settingNames()
-	metrics := r.metrics()
+	facts := r.rowFacts()
+	metrics := r.rowMetrics()
 	compared := r.comparedMetrics()
 
-	var head []string
-	for _, name := range r.columnNames(settings) {
-		if slices.Contains(scenario.MetricNames(sim.Metrics()), name) {
-			name = "param_" + name
-		}
-		head = append(head, name)
-	}
-	head = append(head, "run", "runs_planned", "seed", "end", "living")
-	for _, m := range metrics {
-		head = append(head, m.Name)
-	}
-	for _, m := range compared {
-		head = append(head, m.Name+"_diff")
-	}
-	w.Write(scenario.DistinctColumns(head, settings))
+	columns := r.rowColumns(facts, metrics)
+	w.Write(append(r.settingColumns(settings, columns), columns...))
 
 	for _, p := range r.Points {
-		cells := r.settingTexts(p, settings)
-		for _, run := range p.Runs {
-			row := append(slices.Clone(cells), strconv.Itoa(run.Number+1), strconv.Itoa(r.design.Runs),
-				strconv.FormatUint(run.Seed, 10), string(run.End), strconv.Itoa(run.Live))
-			for _, m := range metrics {
-				row = append(row, optionalCell(run.Value(m.Name)))
+		line := r.settingTexts(p, settings)
+		for x := range r.rowsOf(p, metrics) {
+			line = line[:len(settings)]
+			for _, f := range facts {
+				line = append(line, f.text(p, x))
 			}
-			for _, m := range compared {
-				row = append(row, optionalCell(p.runDifference(run, m.Name)))
+			line = x.appendValues(line, len(p.Runs))
+			for _, m := range compared { // only the rows of runs can have a baseline
+				line = append(line, optionalCell(p.runDifference(*x.run, m.Name)))
 			}
-			w.Write(row)
+			w.Write(line)
 		}
 	}
+}
+
+// rowColumns names the columns of the rows that follow the settings.
+func (r *Report) rowColumns(facts []fact, metrics []sim.Metric) (names []string) {
+	for _, f := range facts {
+		names = append(names, f.name)
+	}
+	for _, m := range metrics {
+		if r.averagesRows() {
+			names = append(names, statColumns(m)...)
+		} else {
+			names = append(names, m.Name)
+		}
+	}
+	for _, m := range r.comparedMetrics() {
+		names = append(names, m.Name+"_diff")
+	}
+	return names
+}
+
+// settingColumns names the columns of the settings with these keys in the rows. A setting that has the name of one of
+// the other columns gets a prefix.
+func (r *Report) settingColumns(keys, others []string) []string {
+	if r.rowKind() == sim.PerRun { // programs rely on param_messages, even if the metric messages has no column
+		usual := slices.DeleteFunc(sim.Metrics(), sim.Metric.NeedsRequest)
+		others = slices.Concat(others, scenario.MetricNames(usual))
+	}
+
+	names := r.columnNames(keys)
+	for i, name := range names {
+		if slices.Contains(others, name) {
+			names[i] = "param_" + name
+		}
+	}
+	return scenario.DistinctColumns(names, keys)
+}
+
+// appendValues appends the CSV cells of a row's values to a line. runs is the number of finished runs of the point.
+func (x row) appendValues(line []string, runs int) []string {
+	for _, value := range x.values {
+		switch {
+		case value == nil && x.run == nil:
+			line = append(line, statCells(nil, 0)...)
+		case x.run == nil:
+			line = append(line, statCells(value, cmp.Or(value.Runs, runs))...)
+		case value == nil:
+			line = append(line, "")
+		default:
+			line = append(line, formatNumber(value.Mean))
+		}
+	}
+	return line
+}
+
+// statColumns names the columns of statCells.
+func statColumns(m sim.Metric) (names []string) {
+	for _, suffix := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
+		names = append(names, m.Name+suffix)
+	}
+	return names
 }
 
 // statCells returns the six CSV cells of a metric: mean, sd, ci95, min, max and runs. They are empty if no run has it.

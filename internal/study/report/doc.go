@@ -4,6 +4,9 @@
 //	results, err := report.Run(ctx, design, progress)
 //	err = results.WriteText(page)
 //
+// With --per, the results have a row for each time, message, node or run. rows.go defines these rows for all formats,
+// and row_table.go shortens them for a reader.
+//
 // Results are summed in the order of the runs. All confidence intervals are 95 % intervals of the mean, mean ± CI95,
 // from Student's t distribution. A single run has neither a standard deviation nor an interval.
 package report

@@ -53,6 +53,9 @@ func (r *Report) leadingMetrics() []string {
 	names = append(names, "agreement", "t_agree", "test_error_10", "test_error", "test_error_max")
 	if allPoints(r.design, scenario.Point.Aggregates) {
 		names = append(names, "end_time", "variance_factor", "relative_error", "rank_error")
+		if r.hasMetric("true_value") { // the shards of earlier releases lack it
+			names = append(names, "estimate", "true_value")
+		}
 	}
 	if slices.ContainsFunc(r.Points, func(p Summary) bool { return p.hasMassError() }) {
 		names = append(names, "mass_error")

@@ -45,7 +45,7 @@ func TestASinglePointShowsAHandfulOfMetrics(t *testing.T) {
 		{"--preset consul-lan", "crash 7 at 1s", crash},
 		{"--preset consul-lan --messages 2", "crash 7 at 1s", crash + " " + messages},
 		{"--membership swim", "pause 7 for 20s", messages + " false_positives member_bandwidth"},
-		{"--protocol pushsum", "", "end_time variance_factor relative_error messages"},
+		{"--protocol pushsum", "", "end_time variance_factor relative_error estimate true_value messages"},
 	} {
 		r := reportOf(t, designOf(t, c.flags, c.fault))
 		assert.Equal(t, c.want, strings.Join(r.shownMetrics(), " "), c)

@@ -28,6 +28,10 @@ type Result struct {
 	Warnings []string `json:"warnings,omitempty"`
 
 	Baseline text.Object `json:"baseline,omitempty"` // the values of --baseline
+
+	Per      sim.Per     `json:"per,omitempty"`       // the kind of the rows of the points
+	RowUnits text.Object `json:"row_units,omitempty"` // the unit of each metric in these rows
+
 	scenario.Provenance
 }
 
@@ -41,10 +45,14 @@ type pointResult struct {
 	Hops    []float64         `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
 	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
 	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
-	Results []runResult       `json:"results,omitempty"` // the individual runs, with --every-run
+	Results []runResult       `json:"results,omitempty"` // the individual runs, with --per run
 	Notes   []string          `json:"notes,omitempty"`   // the caveats about this point that not all points have
 
 	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
+
+	// Rows is an empty list if the point has the rows of Report.RowResults, which belong in it. It is the last field,
+	// so that they can be appended to the printed point.
+	Rows []RowResult `json:"rows,omitzero"`
 }
 
 type runResult struct {
@@ -69,6 +77,8 @@ func (r *Report) Result() Result {
 		FileIDs:     r.design.File.IDs,
 		TraceHash:   r.traceHash(),
 		Data:        s.Data,
+		Per:         s.Per,
+		RowUnits:    r.rowUnits(),
 		Provenance:  r.design.Provenance(r.design.Runs),
 	}
 
@@ -127,7 +137,10 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 		}
 	}
 
-	if r.design.Scenario.IsOn("every-run") {
+	if r.design.Scenario.HasRows() {
+		result.Rows = []RowResult{}
+	}
+	if r.design.Scenario.ListsRuns() {
 		for _, run := range p.Runs {
 			result.Results = append(result.Results, newRunResult(run, metrics))
 		}

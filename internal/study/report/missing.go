@@ -24,8 +24,8 @@ const (
 
 // A gap is a reason why cells lack a value in all their runs, or in some of them.
 type gap struct {
-	reason    string
-	isPartial bool // the cells have a value in some runs
+	reason string
+	part   string // "runs", "nodes" or "messages" if only some of these lack a value; otherwise ""
 }
 
 // missingValueNotes returns a note for each reason why runs lack a value of a shown metric.
@@ -47,8 +47,8 @@ func (r *Report) missingValueNotes(shown []string) (notes []note) {
 
 	for _, g := range gaps {
 		subject := metricsText(cells[g])
-		if g.isPartial {
-			subject += " in some runs"
+		if g.part != "" {
+			subject += " in some " + g.part
 		}
 		sentence := "no value for " + subject + ": " + g.reason
 		notes = append(notes, note{text: sentence, importance: explainsEmpty, cells: cells[g]})
@@ -58,16 +58,21 @@ func (r *Report) missingValueNotes(shown []string) (notes []note) {
 
 // gapOf returns why runs of a point lack a metric. hasGap is false if none does, or if a caveat says so already.
 func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
+	if r.design.Scenario.HasRows() {
+		return r.gapInRows(p, metric)
+	}
 	if p.RunsWith(metric) == len(p.Runs) {
 		return g, false
 	}
 
 	lacking := slices.IndexFunc(p.Runs, func(run experiment.Run) bool { return !has(run, metric) })
 	g.reason = r.whyMissing(p, p.Runs[lacking], scenario.MetricNamed(metric))
-	g.isPartial = p.Metrics[metric] != nil
+	if p.Metrics[metric] != nil {
+		g.part = "runs"
+	}
 
-	isAboutMissedNodes := g.reason == notSpreadReason && slices.Contains(reachedOnlyMetrics(), metric)
-	hasCaveat := g.isPartial && isAboutMissedNodes && p.missesNodes()
+	isAboutMissedNodes := g.reason == notSpreadReason && slices.Contains(reachedOnlyMetrics(), likeMetric(metric))
+	hasCaveat := g.part != "" && isAboutMissedNodes && p.missesNodes()
 	return g, !hasCaveat
 }
 
@@ -87,7 +92,7 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return "the time limit ended the run first; raise --until"
 	}
 
-	if reason := ownReason(run, m.Name); reason != "" {
+	if reason := ownReason(run, m); reason != "" {
 		return reason
 	}
 	if isReal {
@@ -116,8 +121,8 @@ func whyNotExpected(p Summary, m sim.Metric) string {
 }
 
 // ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
-func ownReason(run experiment.Run, metric string) string {
-	switch metric {
+func ownReason(run experiment.Run, m sim.Metric) string {
+	switch metric := likeMetric(m.Name); metric {
 	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
 		return notSpreadReason
 	case "t_urgent", "t_ordinary":
@@ -132,7 +137,15 @@ func ownReason(run experiment.Run, metric string) string {
 		return "no crashed node was declared dead before its restart or the end of the run"
 	case "false_alarms", "false_alarm_rate":
 		return "the nodes know only some of the members"
-	case "in_degree", "in_degree_sd", "clustering", "components", "dead_links", "one_sided", "passive_view":
+	case "degree", "in_degree", "in_degree_sd", "clustering", "components", "largest_component", "load", "sent_bytes":
+		return "no node that counts is live"
+	case "path_length":
+		return "no two live nodes are connected"
+	case "view_accuracy":
+		return "no live node has another node in its view"
+	case "estimate":
+		return "no live honest node has an estimate"
+	case "dead_links", "one_sided", "passive_view":
 		return "the membership builds no such overlay"
 	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
 		return "the warm-up (--settle) was too short"

@@ -129,10 +129,14 @@ func (r *Report) isAboutSomePoints(n note) bool {
 	return len(n.cells) > 0 && len(n.points()) < withRuns
 }
 
-// unmarkedText returns a note for a format without marks. It says how many points a caveat concerns.
+// unmarkedText returns a note for a format without marks. It says how many points a caveat concerns. With rows,
+// which never have marks, it names a single point.
 func (r *Report) unmarkedText(n note) string {
 	if !r.isAboutSomePoints(n) {
 		return n.String()
+	}
+	if points := n.points(); len(points) == 1 && r.design.Scenario.Per != "" {
+		return fmt.Sprintf("with %s, %v", r.pointName(r.Points[points[0]]), n)
 	}
 	return fmt.Sprintf("at %d of %d points, %v", len(n.points()), len(r.Points), n)
 }
@@ -142,6 +146,10 @@ type footnotes []note
 
 // splitFootnotes separates the notes that become footnotes from the others.
 func (r *Report) splitFootnotes(notes []note) (marked footnotes, others []note) {
+	if r.design.Scenario.Per != "" { // a mark would be repeated in every row of its point
+		return nil, notes
+	}
+
 	const letters = 26
 	for _, n := range notes {
 		if r.isAboutSomePoints(n) && len(marked) < letters {

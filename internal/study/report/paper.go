@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,7 +34,20 @@ func (r *Report) paperTable() (t paperTable) {
 		t.footnotes = append(t.footnotes, sentenceOf(n.text))
 	}
 
-	if len(r.design.Swept) == 0 {
+	values := "Values are means ± half the width of their 95% confidence intervals (Student's t)."
+	if r.design.Runs == 1 {
+		values = "Each value is from a single run."
+	}
+
+	switch {
+	case r.design.Scenario.Per != "":
+		rows := r.rowTable()
+		r.fillWithRows(&t, rows)
+		values = cmp.Or(rows.meaning, values)
+		if rows.shortening != "" {
+			values += " " + rows.shortening + "."
+		}
+	case len(r.design.Swept) == 0:
 		t.keyColumns = 1
 		t.head = []string{"Metric", "Value"}
 		for _, m := range r.rows() {
@@ -41,33 +55,35 @@ func (r *Report) paperTable() (t paperTable) {
 			mean := r.scaleOf(m).meanText(p, m.Name)
 			t.rows = append(t.rows, []string{r.paperTitle(m), mean})
 		}
-	} else {
+	default:
 		r.fillWithPoints(&t, marked.marks())
 	}
 
-	values := "Values are means ± half the width of their 95% confidence intervals (Student's t)."
-	if r.design.Runs == 1 {
-		values = "Each value is from a single run."
-	}
+	t.caption = r.caption(values, notes)
+	return t
+}
+
+// caption returns the sentences of a caption. values says what the numbers of the table are.
+func (r *Report) caption(values string, notes []note) []string {
 	settings := fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.subtitle()),
 		r.design.Scenario.Seed.Value, text.Printable(r.design.Version))
-	t.caption = []string{settings, values}
-	if r.design.Baseline != nil {
-		t.caption = append(t.caption, "Differences are between runs with the same seed.")
+	caption := []string{settings, values}
+	if r.design.Baseline != nil && r.design.Scenario.Per == "" {
+		caption = append(caption, "Differences are between runs with the same seed.")
 		if explanation := r.explainDifferences(r.mainMetrics()); explanation != "" {
-			t.caption = append(t.caption, explanation)
+			caption = append(caption, explanation)
 		}
 	}
 
 	for _, n := range notes {
 		if n.importance != background {
-			t.caption = append(t.caption, "Note: "+n.text+".")
+			caption = append(caption, "Note: "+n.text+".")
 		}
 	}
 	for _, line := range r.statusLines() {
-		t.caption = append(t.caption, sentenceOf(line))
+		caption = append(caption, sentenceOf(line))
 	}
-	return t
+	return caption
 }
 
 // sentenceOf makes a sentence of the text of a note.

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // Report is the result of an experiment, ready to be shown.
@@ -18,7 +19,8 @@ type Report struct {
 	Made        int  // the number of finished runs
 	Interrupted bool // some runs were not finished
 
-	fitted []sim.Metric // the cached result of columns
+	fitted     []sim.Metric // the cached result of columns
+	fittedRows *rowTable    // the cached result of rowTable
 }
 
 // Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
@@ -75,9 +77,9 @@ func (r *Report) hasMetric(metric string) bool {
 	return slices.ContainsFunc(r.Points, func(p Summary) bool { return p.Metrics[metric] != nil })
 }
 
-// metrics lists the metrics of --metrics, or else all metrics for which some run has a value.
+// metrics lists the chosenMetrics, or else all metrics for which some run has a value, and those that flags name.
 func (r *Report) metrics() []sim.Metric {
-	if chosen := r.design.Scenario.Metrics; chosen != nil {
+	if chosen := r.chosenMetrics(); chosen != nil {
 		return chosen
 	}
 
@@ -87,7 +89,32 @@ func (r *Report) metrics() []sim.Metric {
 		kept = []string{"t_last", "ldh", "mean_hop"}
 	}
 	missing := func(m sim.Metric) bool { return !r.hasMetric(m.Name) && !slices.Contains(kept, m.Name) }
-	return slices.DeleteFunc(slices.Clone(sim.Metrics()), missing)
+	return r.withAxisMetrics(slices.DeleteFunc(slices.Clone(sim.Metrics()), missing))
+}
+
+// chosenMetrics lists the metrics to which the flags limit the results. It returns nil if they set no limit.
+func (r *Report) chosenMetrics() []sim.Metric {
+	s := r.design.Scenario
+	choosesColumn := s.Per == sim.PerRun && s.Metric != "" && !s.ShowsAll
+	if s.Metrics == nil && !choosesColumn {
+		return nil
+	}
+	return r.withAxisMetrics(s.Metrics)
+}
+
+// withAxisMetrics adds the metrics of --metric and --against to a list, if these flags ask for columns.
+func (r *Report) withAxisMetrics(metrics []sim.Metric) []sim.Metric {
+	s := r.design.Scenario
+	if !s.MetricIsColumn() {
+		return metrics
+	}
+
+	for _, m := range []sim.Metric{scenario.MetricNamed(s.Metric), r.design.Against.Metric} {
+		if m.Name != "" && !slices.Contains(metrics, m) {
+			metrics = append(slices.Clip(metrics), m)
+		}
+	}
+	return metrics
 }
 
 // sweptTexts returns the values of the swept settings at a point.

@@ -34,6 +34,9 @@ func (s Stat) hasTooFewEqualRuns(runs int) bool {
 	return runs < fewestEqualRuns && NearlyEqual(s.Min, s.Max)
 }
 
+// withoutInterval returns what a table shows of a Stat if it has no space for the confidence interval.
+func (s Stat) withoutInterval() *Stat { return &Stat{Mean: s.Mean, Runs: s.Runs} }
+
 // StatOf summarizes values. It uses Welford's algorithm (1962), which stays accurate if the mean is large.
 func StatOf(values []float64) Stat {
 	var s Stat
@@ -176,6 +179,11 @@ func statText(s *Stat) string {
 		return "-"
 	}
 	mean, ci := meanText(*s)
+	return joinInterval(mean, ci, s)
+}
+
+// joinInterval joins the texts of a mean and of its interval, as statText shows them.
+func joinInterval(mean, ci string, s *Stat) string {
 	if s.CI95 == nil || *s.CI95 == 0 {
 		return mean + runsSuffix(s)
 	}

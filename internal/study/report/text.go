@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -14,33 +13,25 @@ import (
 
 // WriteText writes what all points have in common, and then a table with its notes.
 func (r *Report) WriteText(page text.Page) error {
+	s := r.design.Scenario
 	shown := r.shownMetrics()
 	marked, notes := r.splitFootnotes(r.notes(shown))
 
 	r.head(shown).Write(page)
 	page.Printf("\n")
-	if len(r.design.Swept) > 0 {
-		r.meanTable(r.columns(), marked).Write(page)
-		marked.write(page)
-	} else {
-		r.metricTable().Write(page)
-		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
-			page.Printf("\n")
-			page.Paragraph("mean deliveries: " + hopsText(hops))
-		}
-	}
+	r.writeTable(page, marked)
 
 	if r.design.Baseline != nil {
 		r.writeDifferences(page)
 	}
-	if r.design.Scenario.IsOn("every-run") {
+	if s.ListsRuns() && s.Per == "" { // --every-run adds its table to that of the points
 		page.Printf("\n")
-		r.runTable().Write(page)
+		r.textOf(r.listOfRows(r.columns(), false)).Write(page)
 	}
 	r.writeFlaps(page)
 
 	lines := append(r.noteLines(notes), r.statusLines()...)
-	if all := r.metrics(); !isSubset(scenario.MetricNames(all), shown) {
+	if all := r.metrics(); s.Per == "" && !isSubset(scenario.MetricNames(all), shown) {
 		lines = append(lines, "--metrics all shows all "+text.Amount(len(all), "metric")+
 			"; gossip help simulate-metrics defines them.")
 	}
@@ -48,6 +39,27 @@ func (r *Report) WriteText(page text.Page) error {
 		page.Printf("\n%s\n", line)
 	}
 	return nil
+}
+
+// writeTable writes the table of results: the rows of --per, the points of a sweep, or the metrics of a single point.
+func (r *Report) writeTable(page text.Page, marked footnotes) {
+	switch {
+	case r.design.Scenario.Per != "":
+		t := r.rowTable()
+		r.textOf(t).Write(page)
+		if t.shortening != "" {
+			page.Printf("\n%s; -o csv has all rows.\n", t.shortening)
+		}
+	case len(r.design.Swept) > 0:
+		r.meanTable(r.columns(), marked).Write(page)
+		marked.write(page)
+	default:
+		r.metricTable().Write(page)
+		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
+			page.Printf("\n")
+			page.Paragraph("mean deliveries: " + hopsText(hops))
+		}
+	}
 }
 
 func isSubset(names, of []string) bool {
@@ -93,17 +105,18 @@ func (r *Report) metricRow(m sim.Metric) []string {
 		return []string{m.Name, "-", "-", "-", "-", "-", r.scaledUnit(m)}
 	}
 
-	st := r.scaleOf(m).convert(*p.Metrics[m.Name])
+	in := r.scaleOf(m)
+	st := in.convert(*p.Metrics[m.Name])
 	if st.hasTooFewEqualRuns(p.RunsWith(m.Name)) {
 		st.CI95 = nil // an interval of 0 would claim too much
 	}
-	mean, ci := meanText(st)
+	mean, ci := in.meanAndInterval(st)
 	sd := "-"
 	if st.SD != nil {
 		sd = text.FourDigits(*st.SD)
 	}
 	unit := r.scaledUnit(m) + runsSuffix(&st)
-	return []string{m.Name, mean, ci, sd, text.FourDigits(st.Min), text.FourDigits(st.Max), unit}
+	return []string{m.Name, mean, ci, sd, in.valueText(st.Min), in.valueText(st.Max), unit}
 }
 
 // meanTable returns the table of a sweep. It has a row for each point, and the means of the metrics with their marks.
@@ -181,8 +194,7 @@ func (r *Report) headingUnit(m sim.Metric) string {
 		return "[" + name + "]"
 	}
 
-	isRate := strings.HasSuffix(m.Unit, "/s") || strings.HasSuffix(m.Unit, "/h")
-	if m.Unit == "time" || isRate {
+	if m.Unit == "time" || isRateUnit(m.Unit) {
 		return "[" + r.unitOf(m.Unit) + "]"
 	}
 	return ""
@@ -195,32 +207,6 @@ func (r *Report) fits(columns []sim.Metric) bool {
 		return false
 	}
 	return r.meanTable(columns, marked).Fits()
-}
-
-// runTable returns a table with a row for each run.
-func (r *Report) runTable() *text.Table {
-	heads := append(r.sweptHeads(), "RUN")
-	t := text.Table{Keys: len(heads)}
-	columns := r.columns()
-	for _, m := range columns {
-		heads = append(heads, strings.ToUpper(m.Name))
-	}
-	t.Row(append(heads, "ENDED", "SEED")...)
-
-	for _, p := range r.Points {
-		for _, run := range p.Runs {
-			row := append(r.sweptTexts(p), strconv.Itoa(run.Number+1))
-			for _, m := range columns {
-				cell := "-"
-				if value, ok := run.Value(m.Name); ok {
-					cell = text.FourDigits(value)
-				}
-				row = append(row, cell)
-			}
-			t.Row(append(row, string(run.End), strconv.FormatUint(run.Seed, 10))...)
-		}
-	}
-	return &t
 }
 
 // sweptHeads returns the headings of the columns for the swept settings.

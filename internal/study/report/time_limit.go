@@ -37,7 +37,7 @@ func hasFixedLength(p Summary) bool {
 
 // isFinalAtLimit reports whether a metric is a result, although the time limit has ended the run.
 func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
-	switch metric {
+	switch likeMetric(metric) {
 	case "t_50", "t_90", "t_99", "t_100":
 		return has(run, metric)
 	case "agreement", "t_agree":
@@ -46,11 +46,13 @@ func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
 		return p.Setup.Until > 0 || has(run, "t_100") // --until is a deadline that the user has chosen
 	case "t_avg", "t_urgent", "t_ordinary", "t_last", "ldh", "mean_hop":
 		return has(run, "t_100")
-	case "relative_error", "rank_error", "mass_error", "liar_pull":
+	case "estimate", "relative_error", "rank_error", "mass_error", "liar_pull":
 		// The errors are measured at a time that the user has chosen, or at a fixed time after the last lie.
 		return p.Setup.Until > 0 || slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)
-	case "variance_factor": // a rate per round
+	case "variance_factor", "true_value": // a rate per round, and a constant
 		return true
+	case "degree", "in_degree", "in_degree_sd", "clustering", "components", "largest_component", "path_length":
+		return true // the graph does not wait for the messages
 	}
 
 	// If the messages have spread and only a pending fault has kept the run going, the counts of packets are complete.

@@ -1,0 +1,125 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"sort"
+
+	"gossip/internal/base/text"
+	"gossip/internal/model/spread"
+)
+
+// A distribution has the values of one metric in the rows of one point.
+type distribution struct {
+	heading heading
+	of      *Summary
+	values  []float64 // the values, ascending
+	missing int       // the number of rows without a value
+}
+
+// A statistic is a number that describes a distribution.
+type statistic struct {
+	name, title string // a short name for the heading of a column, and a longer one for a line
+	text        func(distribution) string
+}
+
+// locationStatistic returns a statistic that lies between the least and the largest value.
+func locationStatistic(name, title string, of func(ascending []float64) float64) statistic {
+	return statistic{name, title, func(d distribution) string {
+		if len(d.values) == 0 {
+			return "-"
+		}
+		return withDigits(of(d.values), digitsToTell(d.values[0], d.values[len(d.values)-1]))
+	}}
+}
+
+// percentileStatistic returns the smallest value that a percentage of the values does not exceed.
+func percentileStatistic(percent int) statistic {
+	name, title := fmt.Sprintf("%d%%", percent), fmt.Sprintf("%dth percentile", percent)
+	if percent == 50 {
+		name, title = "median", "median"
+	}
+	return locationStatistic(name, title, func(ascending []float64) float64 {
+		return ascending[spread.Rank(percent, len(ascending))-1]
+	})
+}
+
+func (d distribution) deviationText() string {
+	deviation := StatOf(d.values).SD
+	if deviation == nil {
+		return "-"
+	}
+	return text.FourDigits(*deviation)
+}
+
+// digitsToTell returns how many significant digits show the differences between values from least to most. It is more
+// than 4 for values that are close together, such as the estimates of an aggregation.
+func digitsToTell(least, most float64) int {
+	const usual, ofDifference = 4, 2
+	if NearlyEqual(least, most) {
+		return usual
+	}
+	size := max(math.Abs(least), math.Abs(most))
+	shared := math.Floor(math.Log10(size)) - math.Floor(math.Log10(most-least)) // the digits that all values share
+	return max(usual, int(shared)+ofDifference)
+}
+
+// histogramOf returns a statistic for each bin of a histogram, which counts the values in it. All distributions get the
+// same bins, and there are none if all values are equal. rows says what the values belong to, such as "nodes".
+func histogramOf(all []distribution, rows string) (bins []statistic) {
+	least, most := math.Inf(1), math.Inf(-1)
+	areWhole := true
+	for _, d := range all {
+		if len(d.values) > 0 {
+			least, most = min(least, d.values[0]), max(most, d.values[len(d.values)-1])
+		}
+		areWhole = areWhole && !slices.ContainsFunc(d.values, func(x float64) bool { return x != math.Trunc(x) })
+	}
+	hasRange := least < most && !math.IsInf(most-least, 0) && !NearlyEqual(least, most)
+	if !hasRange {
+		return nil
+	}
+
+	width := binWidth(most-least, areWhole)
+	const rounding = 1e-6 // in bins; a value such as 0.3 is on the edge of a bin, although 0.3/0.1 is less than 3
+	binOf := func(x float64) float64 { return math.Floor(x/width + rounding) }
+	last := binOf(most)
+	if !areWhole { // the last bin includes its upper edge, so that a coverage of 1 gets no bin from 1 to 1.1
+		last = math.Ceil(most/width-rounding) - 1
+	}
+
+	digits := digitsToTell(least, most) + 1
+	for bin := binOf(least); bin <= last; bin++ {
+		from, to := withDigits(bin*width, digits), withDigits((bin+1)*width, digits)
+		title := fmt.Sprintf("%s in [%s, %s)", rows, from, to)
+		switch {
+		case areWhole && width == 1:
+			title = rows + " with " + from
+		case !areWhole && bin == last:
+			title = fmt.Sprintf("%s in [%s, %s]", rows, from, to)
+		}
+
+		bins = append(bins, statistic{title: title, text: func(d distribution) string {
+			start := sort.Search(len(d.values), func(i int) bool { return min(binOf(d.values[i]), last) >= bin })
+			end := sort.Search(len(d.values), func(i int) bool { return min(binOf(d.values[i]), last) > bin })
+			return text.Thousands(end - start)
+		}})
+	}
+	return bins
+}
+
+// binWidth returns the least round width that divides a range into few enough bins.
+func binWidth(size float64, areWhole bool) float64 {
+	const maxBins = 12 // there can be two more, because the range need not begin at an edge
+	unit := math.Pow(10, math.Floor(math.Log10(size/maxBins)))
+	if areWhole {
+		unit = max(unit, 1)
+	}
+
+	for i := 0; ; i++ {
+		if width := unit * float64(roundFactor(i)); size <= maxBins*width {
+			return width
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package report
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"gossip/internal/model/fault"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+)
+
+// This file says why times, nodes or messages have no value of a metric.
+
+// gapInRows replaces gapOf if the results have such rows. A run can lack a metric that some of its rows have.
+func (r *Report) gapInRows(p Summary, metric string) (g gap, hasGap bool) {
+	hasNoRow := func(run experiment.Run) bool { return !hasRowWith(run, metric) }
+	if empty := slices.IndexFunc(p.Runs, hasNoRow); empty >= 0 {
+		g.reason = r.whyNoRows(p, p.Runs[empty], scenario.MetricNamed(metric))
+		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return !hasNoRow(run) }) {
+			g.part = "runs"
+		}
+		return g, true
+	}
+
+	for i := range p.Runs {
+		if reason := r.whySomeRowsLack(p, &p.Runs[i], metric); reason != "" {
+			return gap{reason: reason, part: string(r.rowKind()) + "s"}, true
+		}
+	}
+	return g, false
+}
+
+// hasRowWith reports whether some time, node or message of a run has a value of a metric.
+func hasRowWith(run experiment.Run, metric string) bool {
+	hasValue := func(point sim.Point) bool { return !math.IsNaN(point.Value) }
+	return len(run.Rows[metric]) > 0 || slices.ContainsFunc(run.Series[metric], hasValue)
+}
+
+// whyNoRows returns the reason why no row of a run has a value of a metric.
+func (r *Report) whyNoRows(p Summary, run experiment.Run, m sim.Metric) string {
+	switch {
+	case !has(run, m.Name):
+		return r.whyMissing(p, run, m)
+	case r.rowKind() == sim.PerTime && m.IsRate():
+		return "a rate needs some time after the warm-up, and the run ended before"
+	}
+	return "it was measured only for the whole run"
+}
+
+// whySomeRowsLack returns the reason why only some nodes or messages of a run have a value of a metric. It returns ""
+// if all have one. Times need no reason: their values are absent before there is anything to measure, or after the end.
+func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, metric string) string {
+	m := scenario.MetricNamed(metric)
+	values := len(run.Rows[metric])
+
+	switch r.rowKind() {
+	case sim.PerNode:
+		if values < len(p.nodesWithRows(run)) {
+			return whyNodeLacks(p, m)
+		}
+	case sim.PerMessage:
+		accepted, _ := run.Value("accepted")
+		if values < int(accepted) {
+			return cmp.Or(ownReason(*run, m), unknownReason)
+		}
+		if values < p.measuredMessages() {
+			return "their origin was not running, or the run ended before their time"
+		}
+	}
+	return ""
+}
+
+// whyNodeLacks returns the reason why a node that has a row lacks a value that other nodes have.
+func whyNodeLacks(p Summary, m sim.Metric) string {
+	countsAllNodes := p.Setup.Load.Subscribers == 0 && !slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)
+	switch m.Name {
+	case "t", "hop":
+		if countsAllNodes {
+			return "no message reached them"
+		}
+		return "no message reached them, or they are Byzantine or not subscribed"
+	case "estimate":
+		return "they have no estimate yet"
+	case "view_accuracy":
+		return "their views are empty"
+	}
+
+	if m.Owner() != "" {
+		return unknownReason
+	}
+	return "they are Byzantine or not subscribed"
+}
