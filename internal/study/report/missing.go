@@ -90,6 +90,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return r.whyNoCoverage(p, run)
 	case run.End == trace.Expired && r.isCutShort(p, m.Name):
 		return "the time limit ended the run first; raise --until"
+	case m.IsOfGraph():
+		return whyNoGraphMetric(p, run, m)
 	}
 
 	if reason := ownReason(run, m); reason != "" {
@@ -137,15 +139,13 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 		return "no crashed node was declared dead before its restart or the end of the run"
 	case "false_alarms", "false_alarm_rate":
 		return "the nodes know only some of the members"
-	case "degree", "in_degree", "in_degree_sd", "clustering", "components", "largest_component", "load", "sent_bytes":
+	case "load", "sent_bytes":
 		return "no node that counts is live"
-	case "path_length":
-		return "no two live nodes are connected"
 	case "view_accuracy":
 		return "no live node has another node in its view"
 	case "estimate":
 		return "no live honest node has an estimate"
-	case "dead_links", "one_sided", "passive_view":
+	case "passive_view":
 		return "the membership builds no such overlay"
 	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
 		return "the warm-up (--settle) was too short"
@@ -160,6 +160,17 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 		return "no two nodes begin with different estimates"
 	}
 	return ""
+}
+
+// whyNoGraphMetric returns the reason why a run lacks a metric of the graph.
+func whyNoGraphMetric(p Summary, run experiment.Run, m sim.Metric) string {
+	switch {
+	case run.Live > sim.MaxUnequalViews && detectsFailures(*p.Point):
+		return "the full views of more than " + text.Thousands(sim.MaxUnequalViews) + " live nodes differ"
+	case m.Name == "path_length":
+		return "no two live nodes are connected"
+	}
+	return "no node that counts is live"
 }
 
 // whyNoCoverage returns the reason why a run that has messages has none of their metrics.

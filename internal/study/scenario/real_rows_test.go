@@ -47,13 +47,14 @@ func TestRunRefusesRowsThatRealNodesCannotGive(t *testing.T) {
 
 func TestColumnsAndStepsOfRealRunsOverTime(t *testing.T) {
 	const ms = time.Millisecond
+	const graph = "degree in_degree in_degree_sd clustering components largest_component path_length"
 	for _, c := range []struct {
 		flags, columns string
 		nodes          int
 		tick           time.Duration
 	}{
 		{"", "coverage", 6, ms},
-		{"--metrics all --fault crash+2", "coverage residue", 6, ms},
+		{"--metrics all --fault crash+2", "coverage residue " + graph, 6, 100 * ms},
 		{"--messages 0 --until 1s", "messages", 6, 100 * ms},
 		{"--metrics coverage,traffic", "coverage traffic", 6, 100 * ms},
 		{"--metrics traffic", "traffic", 101, 200 * ms},
