@@ -20,9 +20,13 @@ type Chart struct {
 
 	Series []Series // the curves, in the order of the legend
 	Points bool     // mark the points of the curves, to show that only these were measured
-	Keys   []string // the names of the CSV columns that identify each series; see Series.Keys
+	Dense  bool     // the markers are small and translucent, because there are many
+	Steps  bool     // each curve is a distribution function: it rises from 0 in steps, and keeps its last value
 
-	// Panels, unless nil, are drawn in place of Series. Series then only determines the x axis and the legend.
+	Keys      []string // the names of the CSV columns that identify each series; see Series.Keys
+	PointKeys []string // the names of the CSV columns that identify each point; see Series.PointKeys
+
+	// Panels, unless nil, are drawn in place of Series. Series then only determines the legend.
 	Panels []Panel
 
 	Warn WarnFunc
@@ -43,7 +47,7 @@ type Axis struct {
 	// Marks, unless nil, are the ticks, in ascending order. Marks whose labels would overlap are left out.
 	Marks []Mark
 
-	// Names, unless nil, replace the numbers of a y axis. Names[i] labels the value i+1.
+	// Names, unless nil, replace the numbers of the axis. Names[i] labels the value i+1.
 	Names []string
 }
 
@@ -60,15 +64,21 @@ type Series struct {
 	Keys []string // a value for each of Chart.Keys
 	X, Y []float64
 
-	// Low and High are the ends of the band around the curve at each X; nil for none. They are y values, unless Apart
-	// is set.
-	Low, High []float64
+	PointKeys [][]string // for each point, a value for each of Chart.PointKeys
 
-	// Apart says that the points are not joined. Low and High are then x values: the ends of horizontal error bars.
-	Apart bool
+	// Low and High are the ends of the interval of each Y, and XLow and XHigh of each X; nil for none. See HasBars for
+	// how they are drawn.
+	Low, High   []float64
+	XLow, XHigh []float64
+
+	Apart bool // the points are not joined
+
+	// Labels, unless nil, has a text to write beside each point. A point whose text is empty gets neither a marker nor
+	// error bars.
+	Labels []string
 
 	// CutShort has the indexes of the points whose values show a time limit, rather than a result. If the chart marks
-	// its points, these are not joined to the curve.
+	// its points, these are not joined to the curve, unless the series has Labels.
 	CutShort []int
 }
 
@@ -112,12 +122,21 @@ func (c Chart) check() error {
 		return fmt.Errorf("cannot draw %d curves in one chart: the maximum is %d; "+
 			"draw several charts", len(c.Series), maxSeries)
 	}
-	for i, s := range c.Series {
+	for i, s := range c.drawnSeries() {
 		if err := s.check(i); err != nil {
 			return err
 		}
 	}
 
+	for _, part := range c.parts() {
+		if err := part.checkHasPoint(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c Chart) checkHasPoint() error {
 	x, y := c.drawnValues()
 	hasPoint := len(c.X.rangeValues(x)) > 0 && len(c.Y.rangeValues(y)) > 0
 	switch {
@@ -148,6 +167,13 @@ func (s Series) check(index int) error {
 	}
 	return nil
 }
+
+// HasBars reports whether the intervals of the series are drawn as error bars, instead of a band. A band needs points
+// that are joined, and whose x values are exact.
+func (s Series) HasBars() bool { return s.Apart || s.XLow != nil }
+
+// isMarked reports whether point k may have a marker and error bars.
+func (s Series) isMarked(k int) bool { return s.Labels == nil || s.Labels[k] != "" }
 
 // canShow reports whether v can be drawn on an axis of this kind, whatever its ends are.
 func (a Axis) canShow(v float64) bool { return finite(v) && (!a.Log || v >= 0) }

@@ -23,17 +23,36 @@ func (c Chart) WriteCSV(out io.Writer) error {
 			if !finite(x) {
 				continue // such a point only makes a gap in the curve
 			}
-			row := append(slices.Clip(identity), cell(s.X, k), cell(s.Y, k), cell(s.Low, k), cell(s.High, k))
-			if c.Y.Names != nil {
-				row = append(row, plainCell(c.Y.nameAt(s.Y[k])))
-			}
-			if c.hasCutShort() {
-				row = append(row, flagCell(s.IsCutShort(k)))
-			}
-			w.Write(row)
+			w.Write(slices.Concat(identity, c.pointCells(s, k)))
 		}
 	}
 	return w.Flush()
+}
+
+// pointCells returns the cells that describe point k of a series.
+func (c Chart) pointCells(s Series, k int) (cells []string) {
+	if c.PointKeys != nil {
+		cells = mapped(s.PointKeys[k], plainCell)
+	}
+	cells = append(cells, cell(s.X, k), cell(s.Y, k))
+
+	switch {
+	case c.Y.Names != nil: // a name has no interval, so low and high are those of x
+		cells = append(cells, cell(s.XLow, k), cell(s.XHigh, k), plainCell(c.Y.nameAt(s.Y[k])))
+	case c.hasXIntervals():
+		cells = append(cells, cell(s.Low, k), cell(s.High, k), cell(s.XLow, k), cell(s.XHigh, k))
+	default:
+		cells = append(cells, cell(s.Low, k), cell(s.High, k))
+	}
+
+	if c.hasCutShort() {
+		cells = append(cells, flagCell(s.IsCutShort(k)))
+	}
+	return cells
+}
+
+func (c Chart) hasXIntervals() bool {
+	return slices.ContainsFunc(c.Series, func(s Series) bool { return s.XLow != nil })
 }
 
 // columns returns the header. A key or an x axis with the name of another column gets a prefix, as in the CSV of single
@@ -43,12 +62,14 @@ func (c Chart) columns() []string {
 	columns := []string{"curve", "label", c.Y.Name, "low", "high"}
 	if c.Y.Names != nil {
 		columns = append(columns, "name")
+	} else if c.hasXIntervals() {
+		columns = append(columns, "x_low", "x_high")
 	}
 	if c.hasCutShort() {
 		columns = append(columns, "cut_short")
 	}
 
-	for _, name := range slices.Backward(append(slices.Clip(c.Keys), c.X.Name)) {
+	for _, name := range slices.Backward(slices.Concat(c.Keys, c.PointKeys, []string{c.X.Name})) {
 		for name != "" && slices.Contains(columns, name) {
 			name = "param_" + name
 		}

@@ -39,11 +39,12 @@ func (p plot) curve(s Series) [][]curvePoint {
 	})
 }
 
-// band returns the band of a series, split into segments at its gaps. A series with Apart has no band.
+// band returns the band of a series, split into segments at its gaps. Each error bar is a segment of its own.
 func (p plot) band(s Series) [][]curvePoint {
-	return segments(len(s.Low), true, func(k int) (curvePoint, bool) {
+	return segments(len(s.Low), !s.HasBars(), func(k int) (curvePoint, bool) {
 		isShown := p.y.axis.canShow(s.Low[k]) && p.y.axis.canShow(s.High[k]) && p.x.axis.canShow(s.X[k])
-		if s.Apart || !isShown {
+		isEmptyBar := s.HasBars() && s.Low[k] == s.High[k]
+		if !isShown || isEmptyBar || !s.isMarked(k) {
 			return curvePoint{}, false
 		}
 		return curvePoint{x: p.x.place(s.X[k]), low: p.y.place(s.Low[k]), high: p.y.place(s.High[k]), index: k}, true
@@ -84,14 +85,10 @@ func thinOut(line []point) []point {
 	})
 }
 
-// drawBand returns the shapes for Low and High of a series. For a series with Apart, these are horizontal error bars.
-// Otherwise they are translucent areas, and a vertical error bar for each point without neighbors.
+// drawBand returns the shapes for the intervals of a series: translucent areas, and error bars. A point without
+// neighbors always has a bar.
 func (p plot) drawBand(s Series, style curveStyle) []shape {
-	if s.Apart {
-		return p.drawHorizontalBars(s, style)
-	}
-
-	var all []shape
+	all := p.drawHorizontalBars(s, style)
 	for _, segment := range p.band(s) {
 		if len(segment) == 1 {
 			c := segment[0]
@@ -117,12 +114,13 @@ func (p plot) drawBand(s Series, style curveStyle) []shape {
 	return all
 }
 
-// drawHorizontalBars returns the error bars of a series with Apart.
+// drawHorizontalBars returns the error bars for XLow and XHigh.
 func (p plot) drawHorizontalBars(s Series, style curveStyle) (bars []shape) {
-	for k := range s.Low {
-		if s.Low[k] < s.High[k] {
+	for k := range s.XLow {
+		isShown := p.x.axis.canShow(s.XLow[k]) && p.y.axis.canShow(s.Y[k])
+		if isShown && s.XLow[k] < s.XHigh[k] && s.isMarked(k) {
 			y := p.y.place(s.Y[k])
-			left, right := p.x.place(s.Low[k]), p.x.place(s.High[k])
+			left, right := p.x.place(s.XLow[k]), p.x.place(s.XHigh[k])
 			bars = append(bars, p.drawBar(point{left, y}, point{right, y}, style))
 		}
 	}
@@ -164,6 +162,32 @@ func (p plot) drawCurve(s Series, style curveStyle) shape {
 	return curve
 }
 
+// asSteps returns a distribution function with the corners of its steps, from 0 at its first x until the end of the
+// x axis.
+func (p plot) asSteps(s Series) Series {
+	if len(s.X) == 0 {
+		return s
+	}
+
+	// Each value appears twice: where its step begins, and where it ends.
+	doubled := func(values []float64) (corners []float64) {
+		if values == nil {
+			return nil
+		}
+		corners = []float64{0}
+		for _, v := range values {
+			corners = append(corners, v, v)
+		}
+		return corners
+	}
+
+	s.X = append(doubled(s.X)[1:], p.x.high)
+	s.Y = doubled(s.Y)
+	s.Low = doubled(s.Low)
+	s.High = doubled(s.High)
+	return s
+}
+
 const (
 	markerRoom = 5.0  // all points get a marker if their mean distance is at least this
 	markerGap  = 26.0 // the least distance between markers if there is no room for all
@@ -175,6 +199,7 @@ const (
 func (p plot) drawMarks(s Series, style curveStyle, markPoints bool) []shape {
 	minGap := 0.0
 	switch {
+	case s.Labels != nil: // each label needs its marker
 	case !markPoints:
 		minGap = sparseGap
 	case p.width/float64(max(1, len(s.X))) < markerRoom:
@@ -195,7 +220,8 @@ func (p plot) drawMarks(s Series, style curveStyle, markPoints bool) []shape {
 
 		for _, c := range segment {
 			at := p.on(c.middle())
-			if isAlone || at.distance(last) >= minGap {
+			hasRoom := isAlone || at.distance(last) >= minGap
+			if hasRoom && s.isMarked(c.index) {
 				last = at
 				title := pointTitle(s.Name, s.X[c.index], s.Y[c.index])
 				all = append(all, style.mark(at, title))

@@ -107,7 +107,7 @@ func TestLoneBandIsABar(t *testing.T) {
 func TestPointsApart(t *testing.T) {
 	f, p, err := layOut(Chart{Y: Axis{Names: []string{"below", "middle", "above"}}, Series: []Series{{
 		Name: "a", Apart: true, X: []float64{1, 2, 3}, Y: []float64{1, 2, 3},
-		Low: []float64{0, 2, 2}, High: []float64{2, 2, 9}}}})
+		XLow: []float64{0, 2, 2}, XHigh: []float64{2, 2, 9}}}})
 	require.NoError(t, err)
 	assert.Equal(t, []tick{{1, "below"}, {2, "middle"}, {3, "above"}}, p.y.ticks)
 	assert.Less(t, p.x.low, 0.0, "room for the bars, and a margin")

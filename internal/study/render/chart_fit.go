@@ -62,7 +62,7 @@ const (
 // plotHeightAt returns the height of the plot if its curves get a share of their usual height.
 func (c Chart) plotHeightAt(share float64) float64 {
 	if c.Panels != nil {
-		return c.panelsHeight(share * subplotHeight)
+		return c.panelsHeight(share * c.usualSubplotHeight())
 	}
 	namesHeight := 1.4 * tickSize * float64(len(c.Y.Names)) // each name on the y axis needs a line
 	return max(share*plotHeight, namesHeight)

@@ -56,7 +56,8 @@ func layOut(c Chart) (*figure, plot, error) {
 		l.drawPanels()
 	} else {
 		l.drawAxes()
-		l.drawSeries()
+		l.drawSeries(c.Series, nil)
+		l.drawLabels()
 	}
 
 	l.drawAxisLabels()
@@ -95,6 +96,10 @@ func ticksFor(height float64, most int) int {
 
 // removeCrowdedTicks removes ticks of the x axis until their labels have room.
 func (l *chartLayout) removeCrowdedTicks() {
+	if l.chart.X.Names != nil {
+		l.arrangeNames()
+		return
+	}
 	for most := mostXTicks - 1; most >= 2 && !l.xLabelsHaveRoom(); most-- {
 		l.plot.x.setTicks(most)
 	}
@@ -190,7 +195,7 @@ func (l *chartLayout) measureHeight() {
 	l.plot.at.y = l.margin + topGap + titleHeight + subtitleHeight
 
 	// bottom is the lower edge of the parts that have been placed so far.
-	tickLabelsBottom := l.plot.at.y + l.plot.height + tickLength + tickGap + tickSize
+	tickLabelsBottom := l.plot.at.y + l.plot.height + l.xTicksHeight()
 	bottom := tickLabelsBottom + l.xLabel.height(l.labelGap+axisLabelSize)
 	l.legendAt.y = l.plot.at.y
 	if l.legend.below {
@@ -201,6 +206,11 @@ func (l *chartLayout) measureHeight() {
 
 	l.captionTop = bottom + l.labelGap
 	l.figure.height = bottom + l.caption.height(l.labelGap+captionSize) + l.margin
+}
+
+// xTicksHeight returns the height of the ticks of the x axis with their labels.
+func (l *chartLayout) xTicksHeight() float64 {
+	return tickLength + tickGap + tickSize + tickRowHeight*float64(l.plot.x.extraRows)
 }
 
 func (l *chartLayout) drawHeader() {
@@ -250,7 +260,7 @@ func (l *chartLayout) drawAxes() {
 	labelColor := titleColor().mix(white(), 0.15)
 
 	for _, side := range p.sides() {
-		for _, t := range side.ticks {
+		for k, t := range side.ticks {
 			at := corner.plus(side.along.times(side.place(t.at)))
 			length := minorLength
 			if t.label != "" {
@@ -262,6 +272,7 @@ func (l *chartLayout) drawAxes() {
 
 			if !side.isUnlabeled {
 				style := line{at: at.plus(side.labelOffset), anchor: side.anchor, size: tickSize, color: labelColor}
+				style.at.y += tickRowHeight * float64(k%(side.extraRows+1))
 				f.lines = append(f.lines, l.measurer.label(t.label, style)...)
 			}
 		}
@@ -283,25 +294,39 @@ func (l *chartLayout) drawAxes() {
 }
 
 func (l *chartLayout) drawAxisLabels() {
-	belowAxis := tickLength + tickGap + tickSize + l.labelGap + 0.8*axisLabelSize
+	belowAxis := l.xTicksHeight() + l.labelGap + 0.8*axisLabelSize
 	xLabelAt := l.plot.on(point{0.5, 0}).plus(point{0, belowAxis})
 	yLabelAt := point{l.margin + 0.8*axisLabelSize, l.plot.on(point{0, 0.5}).y}
 	l.figure.lines = slices.Concat(l.figure.lines, l.xLabel.placed(xLabelAt), l.yLabel.placed(yLabelAt))
 }
 
-// drawSeries draws all bands, then all curves, then all markers, so that no band covers a curve.
-func (l *chartLayout) drawSeries() {
+// drawSeries draws all bands, then all curves, then all markers, so that no band covers a curve. For entries, see
+// Subplot.Entries.
+func (l *chartLayout) drawSeries(series []Series, entries []int) {
+	c := l.chart
 	var bands, curves, marks, cutShort []shape
-	for i, s := range l.chart.Series {
-		style := l.chart.style(i)
+	for i, s := range series {
+		entry := i
+		if entries != nil {
+			entry = entries[i]
+		}
+		style := c.style(entry)
+		style.isDense = c.Dense
+		if c.X.Names != nil {
+			s = s.sideBySide(i, len(series))
+		}
+
 		cutShort = append(cutShort, l.plot.drawCutShort(s, style)...)
-		if l.chart.Points {
+		if c.Points && s.Labels == nil {
 			s = s.withoutCutShort()
+		}
+		if c.Steps {
+			s = l.plot.asSteps(s)
 		}
 
 		bands = append(bands, l.plot.drawBand(s, style)...)
 		curves = append(curves, l.plot.drawCurve(s, style))
-		marks = append(marks, l.plot.drawMarks(s, style, l.chart.Points)...)
+		marks = append(marks, l.plot.drawMarks(s, style, c.Points)...)
 	}
 	l.figure.shapes = slices.Concat(l.figure.shapes, bands, curves, marks, cutShort)
 }
@@ -318,8 +343,12 @@ func (l *chartLayout) describe() {
 	}
 
 	l.figure.name = cmp.Or(strings.TrimSpace(l.chart.Title), "Chart")
-	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s; %s.", text.Amount(len(names), "curve"),
-		strings.Join(names, ", "), l.plot.x.description("x"), l.plot.y.description("y"))
+	axes := []string{l.plot.x.description("x")}
+	for _, y := range l.yScales() {
+		axes = append(axes, y.description("y"))
+	}
+	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s.", text.Amount(len(names), "curve"),
+		strings.Join(names, ", "), strings.Join(axes, "; "))
 }
 
 // description describes the axis with the given name for screen readers, like "x axis (time) from 0 to 5" or

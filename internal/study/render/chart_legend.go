@@ -12,6 +12,7 @@ type curveStyle struct {
 	dash         []float64
 	marker       marker
 	hollow       bool // the markers are not filled
+	isDense      bool // the markers are small and translucent
 	alwaysMarked bool // the curve has a few markers even if the chart does not mark points
 }
 
@@ -131,7 +132,12 @@ func (s curveStyle) mark(at point, title string) shape {
 		stroke: paint{white(), 1},
 		width:  0.7,
 	}
-	if s.hollow {
+	switch {
+	case s.isDense:
+		m.title = "" // thousands of titles would make up most of an SVG
+		m.paths = [][]point{s.marker.outline(at, markerRadius/2)}
+		m.fill, m.stroke = paint{s.color, 0.5}, paint{}
+	case s.hollow:
 		m.fill, m.stroke = m.stroke, m.fill
 		m.width = 1.4
 	}
@@ -258,9 +264,9 @@ func (l legend) draw(f *figure, corner point) {
 func (l legend) sample(index int, left, right point) (shapes []shape) {
 	s := l.chart.Series[index]
 	style := l.chart.style(index)
-	isJoined := len(s.X) > 1 && !s.Apart
+	isJoined := (len(s.X) > 1 || l.chart.Steps) && !s.Apart
 
-	if isJoined && s.Low != nil {
+	if isJoined && s.Low != nil && !s.HasBars() {
 		up := point{0, -5.5}
 		shapes = append(shapes, shape{
 			class:  "sample",

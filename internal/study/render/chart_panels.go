@@ -16,17 +16,62 @@ type Band struct {
 	Intervals [][2]float64
 }
 
-// A Subplot is one plot of a Panel. All subplots of a chart have series with the same names, in the same order.
+// A Subplot is one plot of a Panel.
 type Subplot struct {
-	Title  string
+	Title  string // may be empty
 	Series []Series
+
+	// Entries has, for each series, the index of its entry in the legend. If it is nil, the series are in the order of
+	// the legend.
+	Entries []int
+
+	// Y, unless nil, is the subplot's own y axis, in place of Chart.Y. Either all subplots have one or none, and a
+	// chart with such subplots has a single panel.
+	Y *Axis
 }
 
 const (
-	subplotHeight    = 100.0 // the height of a subplot in a chart without a Size
+	subplotHeight    = 100.0 // the least height of a subplot in a chart without a Size
 	bandBarHeight    = 5.0
 	mostSubplotTicks = 4
 )
+
+func (c Chart) hasOwnAxes() bool { return c.Panels != nil && c.Panels[0].Plots[0].Y != nil }
+
+// yAxes returns the subplots' own y axes, or else that of the chart.
+func (c *Chart) yAxes() []*Axis {
+	if !c.hasOwnAxes() {
+		return []*Axis{&c.Y}
+	}
+	return mapped(c.Panels[0].Plots, func(s Subplot) *Axis { return s.Y })
+}
+
+// parts returns a chart for each of yAxes, with the series that are drawn against that axis.
+func (c Chart) parts() []Chart {
+	if !c.hasOwnAxes() {
+		return []Chart{c}
+	}
+	return mapped(c.Panels[0].Plots, func(s Subplot) Chart {
+		return Chart{X: c.X, Y: *s.Y, Points: c.Points, Series: s.Series}
+	})
+}
+
+// usualSubplotHeight returns the height of a subplot in a chart without a Size. A few subplots with their own axes
+// share the height of an ordinary plot.
+func (c Chart) usualSubplotHeight() float64 {
+	if !c.hasOwnAxes() {
+		return subplotHeight
+	}
+	return max(subplotHeight, plotHeight/float64(len(c.Panels[0].Plots)))
+}
+
+// titleHeight returns the height of the space above a subplot.
+func (s spacing) titleHeight(subplot Subplot) float64 {
+	if subplot.Title == "" {
+		return topGap
+	}
+	return s.subplotTitle
+}
 
 // panelsHeight returns the total height of the panels for a given height of each subplot. It excludes the tick
 // labels below the last subplot.
@@ -37,9 +82,10 @@ func (c Chart) panelsHeight(subplot float64) float64 {
 		if p.Title != "" {
 			height += s.panelTitle
 		}
-		bands := s.band * float64(len(c.bandRows(n)))
-		plots := (s.subplotTitle + subplot + s.subplotGap) * float64(len(p.Plots))
-		height += bands + plots
+		height += s.band * float64(len(c.bandRows(n)))
+		for _, plot := range p.Plots {
+			height += s.titleHeight(plot) + subplot + s.subplotGap
+		}
 	}
 	return height
 }
@@ -63,11 +109,15 @@ func (l *chartLayout) subplotHeight() float64 {
 }
 
 // yScales returns the y axis of the plot. For a chart with panels, it returns one axis for each subplot of a panel.
-// These axes cover at least the range from 0 to 1.
+// Unless they are the subplots' own, these axes cover at least the range from 0 to 1.
 func (l *chartLayout) yScales() (scales []scale) {
 	c := l.chart
 	if c.Panels == nil {
 		return []scale{l.plot.y}
+	}
+	if c.hasOwnAxes() {
+		most := ticksFor(l.subplotHeight(), mostYTicks)
+		return mapped(c.parts(), func(part Chart) scale { return newYScale(part, most) })
 	}
 
 	for i := range c.Panels[0].Plots {
@@ -105,7 +155,7 @@ func (l *chartLayout) drawPanels() {
 		}
 
 		for i, subplot := range p.Plots {
-			top += l.subplotTitle
+			top += l.titleHeight(subplot)
 			writeTitle(line{text: subplot.Title, size: legendSize, color: titleColor()}, top-tickLength)
 			for _, band := range p.Bands {
 				l.shade(band, top, top+height, 0.07)
@@ -114,13 +164,12 @@ func (l *chartLayout) drawPanels() {
 			// The subplot is drawn by a copy of the layout, which shares the figure.
 			isLast := n == len(l.chart.Panels)-1 && i == len(p.Plots)-1
 			part := *l
-			part.chart.Series = subplot.Series
 			part.plot.at.y = top
 			part.plot.height = height
 			part.plot.y = scales[i]
 			part.plot.x.isUnlabeled = l.chart.isSized() && !isLast
 			part.drawAxes()
-			part.drawSeries()
+			part.drawSeries(subplot.Series, subplot.Entries)
 			top += height + l.subplotGap
 		}
 	}

@@ -14,6 +14,7 @@ type scale struct {
 	showsZero bool // the axis is logarithmic, and begins with 0 and a break
 
 	isUnlabeled bool // the ticks have no labels, because a plot further down has them
+	extraRows   int  // the labels of an x axis take turns in this many rows beyond the first
 }
 
 // The places on a logarithmic axis that shows 0.
@@ -43,8 +44,12 @@ func (s scale) place(v float64) float64 {
 }
 
 // newXScale returns an x axis with about maxTicks tick intervals. The axis ends at the ends of the data, or at a tick
-// that is very near. If points are marked, the axis gets a margin instead, so that no marker is cut off.
+// that is very near. The axis gets a margin instead if markers or steps would otherwise lie on its ends.
 func newXScale(c Chart, maxTicks int) scale {
+	if c.X.Names != nil {
+		return c.X.namesScale()
+	}
+
 	x, _ := c.drawnValues()
 	minStep := 1.0
 	if slices.ContainsFunc(x, func(v float64) bool { return v != math.Trunc(v) }) {
@@ -57,9 +62,9 @@ func newXScale(c Chart, maxTicks int) scale {
 	fromZero := low == 0 && !c.Points
 	low, high = c.X.separateEnds(low, high, fromZero)
 
-	hasMarkers := c.Points || c.Y.Names != nil
+	needsMargin := c.Points || c.Steps || c.Y.Names != nil
 	switch {
-	case hasMarkers && !isSingleValue:
+	case needsMargin && !isSingleValue:
 		low, high = c.X.widened(low, high, 0.04)
 	case !c.X.Log:
 		const near = 0.025 // a fraction of the axis
@@ -79,8 +84,8 @@ func newXScale(c Chart, maxTicks int) scale {
 // newYScale returns a y axis with about maxTicks tick intervals. The axis ends at ticks, and includes 0 if the data
 // come near to 0.
 func newYScale(c Chart, maxTicks int) scale {
-	if n := len(c.Y.Names); n > 0 { // the names are at 1 to n, with half a step of margin
-		return c.Y.scale(0.5, float64(n)+0.5, maxTicks, 0, false)
+	if len(c.Y.Names) > 0 {
+		return c.Y.namesScale()
 	}
 	if c.Shares && !c.Y.Log {
 		return c.Y.scale(0, 1, maxTicks, 0, false)
@@ -102,6 +107,11 @@ func newYScale(c Chart, maxTicks int) scale {
 	return c.Y.scale(low, high, maxTicks, 0, showsZero)
 }
 
+// namesScale returns the scale of an axis with Names. They are at 1, 2 and so on, with half a step of margin.
+func (a Axis) namesScale() scale {
+	return a.scale(0.5, float64(len(a.Names))+0.5, len(a.Names), 0, false)
+}
+
 // marked reports whether the chart marks its points, either on request or because no series has more than one.
 func (c Chart) marked() bool {
 	hasCurve := slices.ContainsFunc(c.Series, func(s Series) bool { return len(s.X) > 1 })
@@ -111,21 +121,21 @@ func (c Chart) marked() bool {
 // drawnValues returns the values that the axes must cover: the coordinates of the drawn points, and the ends of their
 // bands and error bars.
 func (c Chart) drawnValues() (x, y []float64) {
-	for _, s := range c.Series {
+	for _, s := range c.drawnSeries() {
 		for k := range s.X {
 			if !c.X.canShow(s.X[k]) || !c.Y.canShow(s.Y[k]) {
 				continue
 			}
 			x = append(x, s.X[k])
 			y = append(y, s.Y[k])
-			if s.Low == nil {
+			if !s.isMarked(k) {
 				continue
 			}
 
-			switch {
-			case s.Apart && c.X.canShow(s.Low[k]) && c.X.canShow(s.High[k]):
-				x = append(x, s.Low[k], s.High[k])
-			case !s.Apart && c.Y.canShow(s.Low[k]) && c.Y.canShow(s.High[k]):
+			if s.XLow != nil && c.X.canShow(s.XLow[k]) && c.X.canShow(s.XHigh[k]) {
+				x = append(x, s.XLow[k], s.XHigh[k])
+			}
+			if s.Low != nil && c.Y.canShow(s.Low[k]) && c.Y.canShow(s.High[k]) {
 				y = append(y, s.Low[k], s.High[k])
 			}
 		}

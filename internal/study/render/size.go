@@ -128,7 +128,7 @@ func (f *figure) resize(size Size) {
 
 // mapped returns a new slice with change applied to each element. It leaves the original as it is, which matters in
 // resize: several shapes may share one slice.
-func mapped[T any](all []T, change func(T) T) (changed []T) {
+func mapped[T, U any](all []T, change func(T) U) (changed []U) {
 	for _, each := range all {
 		changed = append(changed, change(each))
 	}

@@ -75,7 +75,7 @@ func TestChartsInAColumnAreLegible(t *testing.T) {
 	panels := smallChart()
 	panels.Title, panels.Subtitle, panels.Y.Log = "", "", false
 	panels.Panels = []Panel{{Bands: []Band{{"pause 7", [][2]float64{{1, 2}}}},
-		Plots: []Subplot{{"suspected", panels.Series}, {"dead", panels.Series}}}}
+		Plots: []Subplot{{Title: "suspected", Series: panels.Series}, {Title: "dead", Series: panels.Series}}}}
 	for name, c := range map[string]Chart{"curves": curves, "panels": panels} {
 		c.Size = column
 		f, _, err := layOut(c)

@@ -22,8 +22,8 @@ func (r Result) Chart() render.Chart {
 		ratio, low, high := row.chartBar()
 		ours.X = append(ours.X, ratio)
 		ours.Y = append(ours.Y, y)
-		ours.Low = append(ours.Low, low)
-		ours.High = append(ours.High, high)
+		ours.XLow = append(ours.XLow, low)
+		ours.XHigh = append(ours.XHigh, high)
 	}
 
 	label := "our result divided by the target"

@@ -56,7 +56,7 @@ func checkChart(t *testing.T, r Result) {
 			assert.Equal(t, row.Mean <= row.Bounds[1], ours.X[k] <= 1, chart.Y.Names[k])
 		}
 		if row.Paper != nil && row.Verdict != Unjudged && row.Bounds == nil {
-			reaches := ours.Low[k] <= 1 && 1 <= ours.High[k]
+			reaches := ours.XLow[k] <= 1 && 1 <= ours.XHigh[k]
 			assert.Equal(t, row.Exact || math.Abs(*row.Deviation) <= MaxDeviation, reaches, chart.Y.Names[k])
 		}
 	}
