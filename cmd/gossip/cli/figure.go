@@ -113,7 +113,9 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	}
 
 	chart.X.Log = o.logX.or(chart.X.Log)
-	chart.Y.Log = o.logY.or(chart.Y.Log)
+	if o.logY.given {
+		chart.SetLogY(o.logY.isOn)
+	}
 	for _, note := range chart.FitLogAxes() {
 		chart.Caption += " " + text.Capitalized(note) + "."
 

@@ -128,23 +128,20 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	o.figureStyle.addFlags(fs)
 	o.figureStyle.addCurveFlags(fs)
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
-		"write a plot to `file` (.svg, .png or .pdf), or its points (.csv); --chart chooses what it shows")
+		"write a plot to `file` (.svg, .png or .pdf), or its points (.csv); --metric, --per and "+
+			"--against choose what it shows")
 	settings.MarkEveryday(fs, "plot")
 
 	charts := []string{report.SweepChart, report.CoverageChart, report.TimelineChart}
 	fs.Var(flags.Choice(&o.Chart, charts...), "chart",
-		"`kind` of --plot: sweep has a metric against the first numeric setting that varies; cdf has the distribution "+
-			"of the delivery times, with a curve for each point; timeline has the members that are suspected and "+
-			"declared dead over time, with a panel for each point (default: sweep if a number varies, timeline for "+
-			"swim or phi with faults, loss or no messages, and otherwise cdf)")
+		"`kind` of --plot without --per and --against: sweep (a metric against the first swept number), cdf (the "+
+			"distribution of delivery times) or timeline (suspected and dead members) (default: what fits the runs)")
 	o.Chart = "" // flags.Choice has made the first kind the default, but the default depends on the runs
 	fs.Lookup("chart").DefValue = ""
 
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
-		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
-			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
-			"end_time for aggregation (relative_error if lost mass biases it), t_agree for writes, coverage if a "+
-			"swept fault lowers it, and otherwise t_last")
+		"`name` of the metric that --plot shows: against a swept number, or else over time; see also --per and "+
+			"--against (default: from --metrics, or what fits the runs)")
 
 	registerCompletions(cmd, map[string]completer{
 		"trace":       completeFiles(),

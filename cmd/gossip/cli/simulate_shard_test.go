@@ -170,7 +170,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--shard 1/2":                             "needs a seed",
 		"--seed 1 --shard 1/2 -o csv":             "prints JSON, not csv",
 		"--seed 1 --shard 1/2 --ui":               "cannot be used together",
-		"--seed 1 --shard 1/2 --metric ldh":       "needs a sweep over a numeric value",
+		"--seed 1 --shard 1/2 --metric t_90":      "cannot be plotted over time",
 		"--scenario x.toml":                       `unknown scenario key "shard"`,
 		"--scenario y.toml":                       `unknown scenario key "merge"`,
 		"--merge":                                 "needs the files",

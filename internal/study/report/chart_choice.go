@@ -25,88 +25,190 @@ const (
 
 const maxCurves = 24
 
-// ChooseFigure chooses what the figure shows, and makes the runs record what the figure needs. Unless --chart says
-// otherwise, it takes the first of these that applies:
+// ChooseFigure chooses what the figure shows, and makes the runs record what the figure needs.
+func ChooseFigure(d *experiment.Design) (Figure, error) {
+	choose := chooseByDefault
+	if d.Scenario.Per != "" || d.Against != (scenario.Against{}) {
+		choose = chooseByFlags
+	}
+
+	f, err := choose(d)
+	if err != nil {
+		return f, err
+	}
+	if err := f.checkSize(d); err != nil {
+		return f, err
+	}
+
+	for _, p := range d.Points {
+		f.extendRequest(p)
+	}
+	return f, nil
+}
+
+// chooseByDefault chooses the figure without --per and --against. Unless --chart says otherwise, it takes the first of
+// these that applies:
 //
 //   - the timeline of a failure detector, see prefersTimeline
 //   - the test error by cycle, see prefersLearningCurves
 //   - a metric against the first swept setting that is a number
-//   - the coverage over time
-func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
+//   - a metric over time, see chooseOverTime
+func chooseByDefault(d *experiment.Design) (Figure, error) {
 	s := d.Scenario
-	if s.Chart == SweepChart && !sweepsNumber(d) {
-		return f, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", s.Chart).
+	switch {
+	case s.Chart == TimelineChart, s.Chart == "" && prefersTimeline(d):
+		return Figure{kind: timelineFigure, Note: membersOverTime.otherMetricNote(d)}, checkTimeline(d)
+	case s.Chart == CoverageChart:
+		return chooseDelays(d)
+	case s.Chart == "" && prefersLearningCurves(d):
+		f := Figure{Note: errorByCycle.otherMetricNote(d)}
+		return f.asSeries(cycleClock, plotOf("test_error")), nil
+	case sweepsNumber(d):
+		return Figure{x: firstSweptNumber(d), metric: firstOf(askedMetrics(d))}, nil
+	case s.Chart == SweepChart:
+		return Figure{}, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", s.Chart).
 			WithHint(sweepHint(d))
 	}
-
-	if s.Chart == TimelineChart || (s.Chart == "" && prefersTimeline(d)) {
-		// Record the coverage curve beside the timeline, because a merge of shards may ask for either chart.
-		for _, p := range d.Points {
-			p.Setup.Request.Listings = true
-			p.Setup.Request.Delays = p.Publishes()
-		}
-		return Figure{isTimeline: true, Note: membersOverTime.otherMetricNote(d)}, checkTimeline(d)
-	}
-	if s.Chart == "" && prefersLearningCurves(d) {
-		// If the protocols learn, a figure without an x setting shows the error by cycle.
-		return Figure{Note: errorByCycle.otherMetricNote(d)}, errorByCycle.checkMetric(d)
-	}
-	return chooseCurves(d)
-}
-
-// chooseCurves puts the first numeric setting on the x axis, unless --chart asks for the coverage over time. Each
-// combination of the other settings gets a curve.
-func chooseCurves(d *experiment.Design) (f Figure, _ error) {
-	s := d.Scenario
-	curves := 1
-	for _, axis := range d.Swept {
-		if f.x == "" && axis.IsNumeric() && s.Chart != CoverageChart {
-			f.x = axis.Name
-			continue
-		}
-		curves *= len(axis.Values)
-	}
-
-	if curves > maxCurves {
-		return f, problem.Usagef("the plot would have %d curves; the maximum is %d",
-			curves, maxCurves).WithHint("sweep over fewer values, or omit --plot")
-	}
-	if f.x == "" {
-		f.Note = coverageOverTime.otherMetricNote(d)
-		return f, prepareCoverageChart(d)
-	}
-
-	f.metric = firstAskedMetric(s)
-	return f, nil
+	return chooseOverTime(d)
 }
 
 // prefersLearningCurves reports whether the test error by cycle is the default figure. That requires that all protocols
-// learn, and that the curves are not too many. If a number is swept, --metric asks for a sweep, whichever metric it
-// names, and so does --metrics if it begins with another metric.
+// learn, and that --metric names no other metric. If a number is swept, the curves must not be too many. --metric then
+// asks for a sweep, whichever metric it names, and so does --metrics if it begins with another metric.
 func prefersLearningCurves(d *experiment.Design) bool {
 	s := d.Scenario
-	if !d.AllLearn() || len(d.Points) > maxCurves {
-		return false
-	}
-
 	if !sweepsNumber(d) {
-		return true
+		return d.AllLearn() && (s.Metric == "" || s.Metric == errorByCycle.metric)
 	}
-	return s.Metric == "" && (s.Metrics == nil || s.Metrics[0].Name == errorByCycle.metric)
+
+	asksForSweep := s.Metric != "" || (s.Metrics != nil && s.Metrics[0].Name != errorByCycle.metric)
+	return d.AllLearn() && len(d.Points) <= maxCurves && !asksForSweep
 }
 
-// firstAskedMetric returns the metric of --metric, or else the first of --metrics, or else the zero value.
-func firstAskedMetric(s *scenario.Scenario) sim.Metric {
+// chooseOverTime chooses the figure if no number is swept. That is the metric of --metric over time. Its default is the
+// coverage, or the error of an aggregation.
+func chooseOverTime(d *experiment.Design) (f Figure, _ error) {
+	name := d.Scenario.Metric
 	switch {
-	case s.Metric != "":
-		return scenario.MetricNamed(s.Metric)
-	case s.Metrics != nil:
-		return s.Metrics[0]
+	case name == coverageOverTime.metric:
+		return chooseDelays(d)
+	case name != "":
+	case allPoints(d, scenario.Point.Aggregates):
+		name = errorOverTime.metric
+		f.Note = errorOverTime.otherMetricNote(d)
+	case d.AnyPoint(scenario.Point.Aggregates), d.AnyPoint(scenario.Point.Learns):
+		return f, problem.Usagef("the protocols do different kinds of work, so they have no common default plot").
+			WithHint("choose what to plot, like --per time --metric messages")
+	case !d.AnyPoint(scenario.Point.Publishes):
+		return f, problem.Usagef("the default plot is the coverage, but the runs have no messages").
+			WithHint("add --per time, or choose what to plot with --metric")
+	default:
+		return chooseDelays(d)
 	}
-	return sim.Metric{}
+
+	if !scenario.MetricNamed(name).HasRows(sim.PerTime) {
+		return f, problem.Usagef("%s describes a whole run, so it cannot be plotted over time", name).
+			WithHint(wholeRunHint(d))
+	}
+	return f.asSeries(runClock, plotOf(name)), nil
 }
 
-// A timeChart is a chart that has the time or the cycles on its x axis, and so needs no numeric sweep.
+// chooseDelays returns the figure of the coverage by the time since the publication.
+func chooseDelays(d *experiment.Design) (Figure, error) {
+	s := d.Scenario
+	f := Figure{Note: coverageOverTime.otherMetricNote(d)}
+	if !d.AnyPoint(scenario.Point.Publishes) {
+		hint := "replace --chart by --per time"
+		if prefersLearningCurves(d) {
+			hint = "omit --chart to plot the test error"
+		}
+		return f, problem.Usagef("--chart %s shows delivery times, but the runs have no messages", s.Chart).
+			WithHint(hint)
+	}
+	if s.Metric != "" && s.Metric != coverageOverTime.metric {
+		hint := "replace --chart by --per run for the distribution of " + s.Metric
+		if sweepsNumber(d) {
+			hint = "omit --chart to plot a metric against the swept number"
+		}
+		return f, problem.Usagef("--chart %s shows %s, and not %s", s.Chart, coverageOverTime.subject, s.Metric).
+			WithHint(hint + "; or omit --metric")
+	}
+	return f.asSeries(delayClock, plotOf("coverage")), nil
+}
+
+// extendRequest makes the runs of a point record what the figure needs. The table stays as it is, because only the
+// flags choose its rows and columns.
+func (f Figure) extendRequest(p scenario.Point) {
+	request := &p.Setup.Request
+	var needed []sim.Metric
+	switch {
+	case f.kind == timelineFigure:
+		request.Listings = true
+		request.Delays = p.Publishes() // a merge of shards may ask for either chart
+	case f.kind == seriesFigure && f.clock == delayClock:
+		request.Delays = p.Publishes()
+	case f.kind == seriesFigure && f.clock == runClock:
+		request.Per = sim.PerTime
+		needed = slices.Concat(f.plots...)
+	case f.kind == distributionFigure && request.Per == sim.PerNode && isDeliveryValue(f.metric):
+		needed = []sim.Metric{scenario.MetricNamed("coverage")} // only this value counts the nodes that were not reached
+	}
+
+	for _, m := range needed {
+		if p.CanHave(m) && !request.Has(m.Name) {
+			request.Metrics = append(request.Metrics, m)
+		}
+	}
+}
+
+// checkSize refuses a figure with too many curves, names or plots.
+func (f Figure) checkSize(d *experiment.Design) error {
+	const hint = "sweep over fewer values, or omit --plot"
+	curves, names := len(d.Points), 0
+	if f.x != "" {
+		swept := sweptAxis(d, f.x)
+		curves /= len(swept.Values)
+		if !swept.IsNumeric() {
+			names = len(swept.Values)
+		}
+	}
+	if f.kind == seriesFigure && curves <= maxCurves {
+		curves = len(f.seriesNames(d))
+	}
+
+	switch {
+	case curves > maxCurves:
+		return problem.Usagef("the plot would have %d curves; the maximum is %d", curves, maxCurves).WithHint(hint)
+	case names > maxCurves:
+		return problem.Usagef("the x axis would have %d names; the maximum is %d", names, maxCurves).WithHint(hint)
+	case len(f.plots) > maxPanels:
+		return problem.Usagef("the metrics would need %d plots; the maximum is %d", len(f.plots), maxPanels).
+			WithHint("name fewer --metrics, or choose one for the plot with --metric")
+	}
+	return nil
+}
+
+// askedMetrics returns the metric of --metric, or else those of --metrics that are not on the x axis.
+func askedMetrics(d *experiment.Design) []sim.Metric {
+	if name := d.Scenario.Metric; name != "" {
+		return []sim.Metric{scenario.MetricNamed(name)}
+	}
+	return withoutMetric(d.Scenario.Metrics, d.Against.Metric)
+}
+
+// firstOf returns the first metric, or the zero value if there is none.
+func firstOf(metrics []sim.Metric) sim.Metric {
+	if len(metrics) == 0 {
+		return sim.Metric{}
+	}
+	return metrics[0]
+}
+
+func withoutMetric(metrics []sim.Metric, unwanted sim.Metric) []sim.Metric {
+	return slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return m.Name == unwanted.Name })
+}
+
+// A timeChart is a default chart that has the time or the cycles on its x axis.
 type timeChart struct {
 	subject string                // what the chart shows, for messages
 	metric  string                // the metric on its y axis; "" if it has none
@@ -117,6 +219,9 @@ var (
 	coverageOverTime = timeChart{"coverage over time", "coverage", func(m sim.Metric) bool {
 		return m.Unit == "time" && m.HasNeed(settings.Spreading)
 	}}
+	errorOverTime = timeChart{"the error over time", "relative_error", func(m sim.Metric) bool {
+		return slices.Contains([]string{"end_time", "rounds", "variance_factor"}, m.Name)
+	}}
 	errorByCycle = timeChart{"the test error by cycle", "test_error", func(m sim.Metric) bool {
 		return m.Name == "test_error_10"
 	}}
@@ -124,21 +229,6 @@ var (
 		return strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
 	}}
 )
-
-// checkMetric refuses the chart if --metric names another metric than the one on its y axis.
-func (c timeChart) checkMetric(d *experiment.Design) error {
-	s := d.Scenario
-	if s.Metric == "" || s.Metric == c.metric {
-		return nil
-	}
-
-	hint := sweepHint(d) + "; or omit --metric"
-	if s.Chart != "" {
-		return problem.Usagef("--chart %s shows %s, and not %s", s.Chart, c.subject, s.Metric).WithHint(hint)
-	}
-	return problem.Usagef("a plot of %s needs a sweep over a numeric value; without one, the plot shows %s",
-		s.Metric, c.subject).WithHint(hint)
-}
 
 // otherMetricNote returns a note if the chart is the default, and shows none of --metrics. Otherwise it returns "".
 func (c timeChart) otherMetricNote(d *experiment.Design) string {
@@ -148,20 +238,40 @@ func (c timeChart) otherMetricNote(d *experiment.Design) string {
 	if isChosen || s.Metrics == nil || slices.ContainsFunc(s.Metrics, isShown) {
 		return ""
 	}
-	return fmt.Sprintf("the plot shows %s; to plot %s, %s", c.subject, s.Metrics[0].Name, sweepHint(d))
-}
 
-// sweepsNumber reports whether some swept setting is a number.
-func sweepsNumber(d *experiment.Design) bool {
-	return slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)
-}
-
-// sweepHint says what a command lacks to plot a metric against a number.
-func sweepHint(d *experiment.Design) string {
-	if sweepsNumber(d) {
-		return "omit --chart to plot a metric against the swept number"
+	first := s.Metrics[0]
+	lacksCurve := func(m sim.Metric) bool { return !m.HasRows(sim.PerTime) }
+	remedy := "--per time"
+	switch {
+	case lacksCurve(first):
+		remedy = "--per run"
+	case slices.ContainsFunc(s.Metrics, lacksCurve): // --per time would refuse the other metric
+		remedy = "--metric " + first.Name
 	}
+	return fmt.Sprintf("the plot shows %s; to plot %s, add %s", c.subject, first.Name, remedy)
+}
 
+// firstSweptNumber returns the name of the first swept setting that is a number, or "" if there is none.
+func firstSweptNumber(d *experiment.Design) string {
+	if i := slices.IndexFunc(d.Swept, scenario.Axis.IsNumeric); i >= 0 {
+		return d.Swept[i].Name
+	}
+	return ""
+}
+
+func sweepsNumber(d *experiment.Design) bool { return firstSweptNumber(d) != "" }
+
+// wholeRunHint says how to plot a metric that has one value for each run, if no number is swept.
+func wholeRunHint(d *experiment.Design) string {
+	const distribution = "add --per run for its distribution, or "
+	if len(d.Swept) > 0 {
+		return distribution + "--against " + d.Scenario.AsTyped(d.Swept[0].Name) + " for its means"
+	}
+	return distribution + sweepHint(d)
+}
+
+// sweepHint says how to sweep over a number.
+func sweepHint(d *experiment.Design) string {
 	setup := d.Points[0].Setup
 	example := fmt.Sprintf("-n %d,%d", setup.Topology.N, 2*setup.Topology.N)
 	hasFixedSize := setup.Topology.Kind == topology.File || len(d.Scenario.InputFiles()) > 0 ||
@@ -169,10 +279,5 @@ func sweepHint(d *experiment.Design) string {
 	if hasFixedSize {
 		example = "--loss 0,1%,10%"
 	}
-
-	hint := "sweep over a number, like " + example
-	if chart := d.Scenario.Chart; chart != "" && chart != SweepChart {
-		return "omit --chart, and " + hint
-	}
-	return hint
+	return "sweep over a number, like " + example
 }

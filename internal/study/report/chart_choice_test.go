@@ -1,30 +1,34 @@
 package report
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
+	"gossip/internal/study/scenario"
 )
 
 // plotDesignOf is like designOf, but also takes --metric and --chart, which only the command declares.
 func plotDesignOf(t *testing.T, flags string, faults ...string) *experiment.Design {
 	t.Helper()
-	plotFlag := regexp.MustCompile(`--(metric|chart) (\S+)`)
-	values := make(map[string]string)
-	for _, match := range plotFlag.FindAllStringSubmatch(flags, -1) {
-		values[match[1]] = match[2]
-	}
+	fs := pflag.NewFlagSet("simulate", pflag.ContinueOnError)
+	s := scenario.New(fs, settings.Simulate)
+	fs.StringVar(&s.Metric, "metric", "", "")
+	fs.StringVar(&s.Chart, "chart", "", "")
+	require.NoError(t, fs.Parse(wordsOf(flags, faults...)), flags)
 
-	d := designOf(t, plotFlag.ReplaceAllString(flags, ""), faults...)
-	d.Scenario.Metric = values["metric"]
-	d.Scenario.Chart = values["chart"]
+	s.Topology = fs.Args()
+	sweep, err := s.Sweep()
+	require.NoError(t, err, flags)
+	d, err := experiment.NewDesign(sweep)
+	require.NoError(t, err, flags)
 	return d
 }
 
@@ -45,6 +49,19 @@ func TestAPlotShowsAMetricThatWasAskedFor(t *testing.T) {
 		swim + "--metrics false_positives,coverage":   "time members",
 		swim + "--metric coverage":                    "time coverage",
 		swim + "--metrics residue --chart timeline":   "time members",
+		"--metric residue":                            "time residue",
+		"--metric traffic --synchronous":              "time traffic_per_round",
+		"--protocol pushsum":                          "time relative_error",
+		"--protocol pushsum --per time":               "time value",
+		"--per time":                                  "time coverage",
+		"--per message --messages 2":                  "message t_last",
+		"--per node":                                  "t fraction_of_nodes",
+		"--per node --against t":                      "t hop",
+		"--per run":                                   "t_last fraction_of_runs",
+		"--per run --against t_last":                  "t_last messages",
+		"-n 5,10 --loss 0,1% --against loss":          "loss t_last",
+		"-n 5,10 --metrics rmr,ldh --against rmr":     "rmr ldh",
+		learning + "--metric messages":                "time messages_per_second",
 		learning + "--metric test_error":              "cycle test_error",
 		learning + "--metrics messages,test_error":    "cycle test_error",
 		learning + "--metrics test_error -n 5,10":     "cycle test_error",
@@ -57,36 +74,50 @@ func TestAPlotShowsAMetricThatWasAskedFor(t *testing.T) {
 }
 
 func TestAPlotOfAnotherMetricSaysSo(t *testing.T) {
-	const hint = ", sweep over a number, like -n 20,40"
+	const hint = ", add --per time"
 	for flags, want := range map[string]string{
 		"--metrics residue":                      "the plot shows coverage over time; to plot residue" + hint,
 		"--protocol learning --metrics messages": "the plot shows the test error by cycle; to plot messages" + hint,
 		"--membership swim --loss 1% --metrics coverage": "the plot shows suspected and dead members; " +
 			"to plot coverage" + hint,
-		"--metrics residue,t_last":      "",
-		"--metrics residue --chart cdf": "",
-		"--metrics residue -n 20,40":    "",
+		"--metrics lost,load":                   "the plot shows coverage over time; to plot lost, add --metric lost",
+		"--metrics max_load":                    "the plot shows coverage over time; to plot max_load, add --per run",
+		"--protocol pushsum --metrics estimate": "the plot shows the error over time; to plot estimate" + hint,
+		"--metrics residue,t_last":              "",
+		"--metrics residue --chart cdf":         "",
+		"--metrics residue -n 20,40":            "",
 	} {
 		assert.Equal(t, want, figureOf(t, plotDesignOf(t, flags)).Note, flags)
 	}
 }
 
 func TestTheHintsOfRefusedPlotsWork(t *testing.T) {
-	const sweep, omitAndSweep = "sweep over a number, like -n 20,40", "omit --chart, and sweep over a number"
+	const sweep = "sweep over a number, like -n 20,40"
 	const swim = "--membership swim --loss 1% "
 	for _, c := range []struct{ refused, hint, followed string }{
 		{"--metric t_90", sweep, "--metric t_90 -n 20,40"},
+		{"--metric t_90", "add --per run", "--metric t_90 --per run"},
+		{"line,full --metric t_90", "--against topology", "line,full --metric t_90 --against topology"},
 		{"--protocol learning --chart cdf", "omit --chart to plot the test error", "--protocol learning"},
-		{"--metric ldh --chart cdf", omitAndSweep, "--metric ldh -n 20,40"},
+		{"--metric ldh --chart cdf", "replace --chart by --per run", "--metric ldh --per run"},
 		{"--metric ldh --chart cdf -n 5,9", "omit --chart to plot", "--metric ldh -n 5,9"},
 		{"--metric ldh --chart cdf", "omit --metric", "--chart cdf"},
-		{"--protocol pushsum", sweep, "--protocol pushsum -n 20,40"},
 		{"--protocol pushsum --metric rounds", sweep, "--protocol pushsum --metric rounds -n 20,40"},
 		{"--protocol pushsum --chart sweep", sweep, "--protocol pushsum --chart sweep -n 20,40"},
-		{"--protocol pushsum --chart cdf", omitAndSweep, "--protocol pushsum -n 20,40"},
-		{"--messages 0 --chart cdf", omitAndSweep, "--messages 0 -n 20,40"},
-		{"--protocol learning --metric messages", sweep, "--protocol learning --metric messages -n 20,40"},
-		{swim + "--metric ldh --chart timeline", omitAndSweep, swim + "--metric ldh -n 20,40"},
+		{"--protocol pushsum --chart cdf", "replace --chart by --per time", "--protocol pushsum --per time"},
+		{"--protocol dedup,pushsum", "--metric messages", "--protocol dedup,pushsum --per time --metric messages"},
+		{"--messages 0", "add --per time", "--messages 0 --per time"},
+		{swim + "--metric ldh --chart timeline", "omit --metric or --chart", swim + "--metric ldh"},
+		{"--per time --chart cdf", "omit one", "--per time"},
+		{"-n 5,9 --against n --chart sweep", "omit one", "-n 5,9 --against n"},
+		{"-n 5,9 --per time --against n", "omit --against", "-n 5,9 --per time"},
+		{"-n 5,9 --metric rmr --against rmr", "y axis", "-n 5,9 --metric ldh --against rmr"},
+		{"--against rmr", "add --per run", "--against rmr --per run"},
+		{"--protocol dedup,pushsum --metric rmr --against rounds", "two metrics",
+			"--protocol dedup,flood --against rmr"},
+		{"-n 5..30 --per node", "fewer values", "-n 5..28 --per node"},
+		{"-n 5,9 --per time --metrics coverage,residue,rmr,ldh,traffic,messages,lost", "--metric",
+			"-n 5,9 --per time --metrics coverage,residue,rmr,ldh,traffic,messages,lost --metric rmr"},
 	} {
 		_, err := ChooseFigure(plotDesignOf(t, c.refused))
 		require.Error(t, err, c.refused)

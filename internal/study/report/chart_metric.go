@@ -7,68 +7,123 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
 )
 
-// metricChart shows a metric against the setting on the x axis.
-func (r *Report) metricChart(f Figure) render.Chart {
-	x, m := f.x, f.metric
-	i := slices.IndexFunc(r.design.Swept, func(a scenario.Axis) bool { return a.Name == x })
-	axis := r.design.Swept[i]
-	label, unit := r.metricLabel(m)
-	c := render.Chart{
-		Title:    text.Capitalized(label) + ", by " + r.design.Scenario.Label(x),
-		Subtitle: r.subtitle(),
-		Points:   true,
-		Keys:     r.curveKeys(x),
-		X:        r.settingAxis(axis),
-		Y:        newAxis(m.Name, label+unit, m.Unit == "fraction"),
-		Series:   r.metricCurves(f),
+// sweepChart has a point for each point of the sweep. It shows a metric against a setting, or against another metric.
+func (r *Report) sweepChart(f Figure) (render.Chart, error) {
+	c := r.chartAgainst(f)
+	for _, p := range r.pointsAlong(f) {
+		curve := r.curveOf(&c, f, p)
+		if f.against.Name == "" {
+			r.addAtSetting(curve, f, p)
+		} else {
+			r.addTradeOff(curve, f, p)
+		}
 	}
-	c.Y.Bytes = m.Unit == "bytes"
+	if !slices.ContainsFunc(c.Series, hasPoint) {
+		return c, r.noPointError(f.metrics()...)
+	}
 
-	var xs, ys []float64
-	for _, s := range c.Series {
-		xs = append(xs, s.X...)
-		ys = append(ys, s.Y...)
+	isSettingOnAxis := f.against.Name == "" && c.X.Names == nil
+	if f.x != "" && !isSettingOnAxis {
+		c.PointKeys = []string{r.design.Scenario.ColumnName(f.x)}
 	}
-	c.X.Log = !evenlySpaced(axis) && wideRange(xs)
-	c.Y.Log = m.Name != "coverage" && wideRange(ys)
+	r.chooseLogAxes(&c, f)
+	r.dropIntervals(f, c.Series)
+	c.Caption = r.explainCurves(c.Series, f.metrics()...) + r.missedNodesText(f.metrics())
+	return c, nil
+}
 
-	r.finishCurves(&c, f, m)
-	for _, note := range r.missedNodesNotes(m.Name) {
-		c.Caption += " Note: " + note + "."
+// chartAgainst returns a chart without curves, for the figure's metric against a setting or against another metric.
+func (r *Report) chartAgainst(f Figure) render.Chart {
+	c := render.Chart{Subtitle: r.subtitle(), Points: true, Keys: r.curveKeys(f.x), Y: r.metricAxis(f.metric)}
+	label, _ := r.metricLabel(f.metric)
+	if f.against.Name != "" {
+		xLabel, _ := r.metricLabel(f.against)
+		c.Title = text.Capitalized(label) + " against " + xLabel
+		c.X = r.metricAxis(f.against)
+		return c
 	}
+
+	c.Title = text.Capitalized(label) + ", by " + r.design.Scenario.Label(f.x)
+	c.X = r.settingAxis(sweptAxis(r.design, f.x))
 	return c
 }
 
-// metricCurves returns a curve of the figure's metric for each combination of the swept settings other than f.x.
-func (r *Report) metricCurves(f Figure) (curves []render.Series) {
-	x, m := f.x, f.metric
-	points := slices.SortedStableFunc(slices.Values(r.Points), func(a, b Summary) int {
-		return cmp.Compare(a.Values[x].Number, b.Values[x].Number)
-	})
-
-	for _, p := range points {
-		if !p.CanHave(m) {
-			continue // otherwise the legend would name an empty curve
-		}
-		curve := r.newCurve(f, p)
-		k := slices.IndexFunc(curves, func(s render.Series) bool { return slices.Equal(s.Keys, curve.Keys) })
-		if k < 0 {
-			k = len(curves)
-			curves = append(curves, curve)
-		}
-		addMean(&curves[k], p.Values[x].Number, p.Metrics[m.Name], m.Unit == "fraction")
-		r.markIfCutShort(&curves[k], p, m.Name)
+// pointsAlong returns the points that the figure shows, in the order in which they are joined.
+func (r *Report) pointsAlong(f Figure) []Summary {
+	points := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !f.isPossibleAt(*p.Point) })
+	if f.x != "" {
+		swept := sweptAxis(r.design, f.x)
+		slices.SortStableFunc(points, func(a, b Summary) int { return cmp.Compare(a.placeOn(swept), b.placeOn(swept)) })
 	}
-	return curves
+	return points
+}
+
+// placeOn returns the value of a swept setting at the point. For names, it returns the position in the list, from 1.
+func (p Summary) placeOn(swept scenario.Axis) float64 {
+	value := p.Values[swept.Name]
+	if swept.IsNumeric() {
+		return value.Number
+	}
+	return float64(1 + slices.IndexFunc(swept.Values, func(v settings.Value) bool { return v.Text == value.Text }))
+}
+
+// addAtSetting adds a point to a curve at its value of the setting on the x axis.
+func (r *Report) addAtSetting(curve *render.Series, f Figure, p Summary) {
+	swept := sweptAxis(r.design, f.x)
+	addMean(curve, p.placeOn(swept), p.Metrics[f.metric.Name], f.metric)
+	curve.PointKeys = append(curve.PointKeys, []string{p.keyOf(f.x)})
+	curve.Apart = !swept.IsNumeric() // nothing lies between two names
+	r.markIfCutShort(curve, p, f.metric.Name)
+}
+
+// addTradeOff adds a point to a curve at the means of two metrics, labeled with its value of the swept number.
+func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
+	f.addMeans(curve, p.Metrics[f.against.Name], p.Metrics[f.metric.Name])
+	r.markIfCutShort(curve, p, f.metric.Name, f.against.Name)
+	if f.x != "" {
+		curve.PointKeys = append(curve.PointKeys, []string{p.keyOf(f.x)})
+		curve.Labels = append(curve.Labels, r.design.Scenario.SettingText(f.x, p.Values[f.x]))
+	}
+}
+
+// chooseLogAxes makes the axes of a chart from chartAgainst logarithmic if their values need that.
+func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
+	// Single rows nearly always include a small value, so their range alone says little.
+	mayBeLog := func(m sim.Metric) bool { return decays(m) || (f.kind == sweepFigure && m.Name != "coverage") }
+
+	xs, ys := coordinates(c.Series)
+	c.Y.Log = mayBeLog(f.metric) && wideRange(ys)
+	if f.against.Name != "" {
+		c.X.Log = mayBeLog(f.against) && wideRange(xs)
+		return
+	}
+
+	swept := sweptAxis(r.design, f.x)
+	c.X.Log = swept.IsNumeric() && !evenlySpaced(swept) && wideRange(xs)
+}
+
+// sweptAxis returns the axis of a setting that is known to be swept.
+func sweptAxis(d *experiment.Design, name string) scenario.Axis {
+	return d.Swept[slices.IndexFunc(d.Swept, func(a scenario.Axis) bool { return a.Name == name })]
 }
 
 // settingAxis returns the x axis for a setting. Sizes, durations and rates have their ticks at the swept values.
 func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
 	s := r.design.Scenario
+	if !swept.IsNumeric() {
+		axis := newAxis("position", s.Label(swept.Name), false)
+		for _, v := range swept.Values {
+			axis.Names = append(axis.Names, s.ValueText(swept.Name, v))
+		}
+		return axis
+	}
+
 	first := swept.Values[0]
 	axis := newAxis(s.ColumnName(swept.Name), s.Label(swept.Name), first.Kind == settings.Share)
 

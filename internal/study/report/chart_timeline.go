@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -48,12 +47,24 @@ func checkTimeline(d *experiment.Design) error {
 			WithHint("use gossip simulate")
 	case len(d.Points) > maxPanels:
 		return problem.Usagef("the timeline would have %d panels; the maximum is %d", len(d.Points), maxPanels).
-			WithHint("sweep over fewer values; or " + sweepHint(d))
+			WithHint("sweep over fewer values, or omit --chart")
 	case d.Scenario.Metric != "":
 		return problem.Usagef("--metric does not apply to --chart timeline").
-			WithHint("omit --metric; or " + sweepHint(d))
+			WithHint("omit --metric or --chart")
 	}
 	return nil
+}
+
+// timelineOrSubstitute returns the timeline. Merged shards may lack it. The coverage over time then takes its place,
+// unless --chart asks for the timeline, or there is no coverage.
+func (r *Report) timelineOrSubstitute(f Figure) (render.Chart, error) {
+	switch {
+	case r.hasTimelines():
+		return r.timelineChart(f), nil
+	case r.design.Scenario.Chart == "" && r.hasMetric("coverage"):
+		return r.seriesChart(f.asSeries(delayClock, plotOf("coverage")))
+	}
+	return render.Chart{}, otherShardsError()
 }
 
 // hasTimelines reports whether all runs have recorded a timeline. Runs from merged shards lack it if the shards were
@@ -89,7 +100,7 @@ func (r *Report) timelineChart(f Figure) render.Chart {
 			c.Panels = append(c.Panels, r.timelinePanel(f, p, end))
 		}
 	}
-	c.Series = c.Panels[0].Plots[0].Series // not drawn; a chart with panels takes its x axis and legend from Series
+	c.Series = c.Panels[0].Plots[0].Series // not drawn; a chart with panels takes its legend from Series
 	c.Caption = r.timelineCaption(end)
 	return c
 }
@@ -99,7 +110,7 @@ func (r *Report) timelinePanel(f Figure, p Summary, end float64) render.Panel {
 	point := r.newCurve(Figure{}, p) // an empty curve that has the name and the keys of the point
 	return render.Panel{
 		Title: point.Name,
-		Bands: r.faultBands(p, end),
+		Bands: p.addFaultBands(nil, end, false),
 		Plots: []render.Subplot{
 			f.countsPlot("suspected", point.Keys, p, sim.SuspectedAffected, sim.SuspectedHealthy, end),
 			f.countsPlot("declared dead", point.Keys, p, sim.DeadAffected, sim.DeadHealthy, end),
@@ -130,21 +141,10 @@ func (r *Report) timelineCaption(end float64) string {
 // swept values of that point.
 func (f Figure) countsPlot(title string, keys []string, p Summary, affected, healthy string, end float64) render.Subplot {
 	series := func(name, key string) render.Series {
-		s := render.Series{
-			Name: f.legendName(name),
-			Keys: append(slices.Clip(keys), title), // Clip makes append copy, because other series share keys
-			Y:    make([]float64, curveSteps+1),
-		}
-		for step := range s.Y {
-			s.X = append(s.X, end*float64(step)/curveSteps)
-		}
-
-		for _, run := range p.Runs {
-			for step, at := range s.X {
-				previous := s.X[max(step-1, 0)]
-				s.Y[step] += run.Series[key].Peak(previous, at) / float64(len(p.Runs))
-			}
-		}
+		s := render.Series{Name: f.legendName(name), Keys: slices.Concat(keys, []string{title})}
+		times, peaks := p.peaks(key, end)
+		addSeries(&s, times, peaks, sim.Metric{})
+		s.Low, s.High = nil, nil // a timeline has no intervals
 		return s
 	}
 
@@ -154,25 +154,53 @@ func (f Figure) countsPlot(title string, keys []string, p Summary, affected, hea
 	}}
 }
 
-// faultBands returns the intervals in which the faults of a point are active, up to the time end.
-func (r *Report) faultBands(p Summary, end float64) (bands []render.Band) {
-	unit := float64(time.Second) // the unit of the x axis
-	if r.design.Scenario.IsSynchronous() {
-		unit = float64(sim.RoundLength(p.Setup.Protocol))
-	}
+// peaks divides the times from 0 to end into even steps, and returns the peak of a curve within each.
+func (p Summary) peaks(key string, end float64) (times []float64, peaks []*Stat) {
+	previous := 0.0
+	for step := range curveSteps + 1 {
+		at := end * float64(step) / curveSteps
+		var values []float64
+		for _, run := range p.Runs {
+			values = append(values, run.Series[key].Peak(previous, at))
+		}
 
+		times = append(times, at)
+		peaks = append(peaks, p.statOfRuns(values))
+		previous = at
+	}
+	return times, peaks
+}
+
+// faultBands returns the intervals in which faults are active at any point, up to the time end.
+func (r *Report) faultBands(end float64) (bands []render.Band) {
+	sweepsFault := slices.ContainsFunc(r.design.Swept, func(axis scenario.Axis) bool {
+		_, isOfFault := r.design.Scenario.FaultAxisNamed(axis.Name)
+		return isOfFault
+	})
+
+	for _, p := range r.Points {
+		if len(p.Runs) > 0 {
+			bands = p.addFaultBands(bands, end, sweepsFault)
+		}
+	}
+	return bands
+}
+
+// addFaultBands adds the intervals in which the faults of the point are active, up to the time end. If byKind is set,
+// all faults of one kind share a band.
+func (p Summary) addFaultBands(bands []render.Band, end float64, byKind bool) []render.Band {
 	const forever = math.MaxInt64 // the end of a fault that has none
 	plan := p.Setup.Faults
 	timeline, _ := plan.Timeline(p.Setup.Topology.N, p.Runs[0].Seed) // cannot fail: the runs have used this plan
 	for _, span := range timeline.Spans(forever) {
-		from := float64(span.At) / unit
+		from := p.inUnits(span.At)
 		if from > end {
 			break // the remaining spans begin even later
 		}
-		until := min(float64(span.Until)/unit, end)
+		interval := [2]float64{from, min(p.inUnits(span.Until), end)}
 
 		label := plan[span.Number].WithoutTimes()
-		if len(plan) > maxBands {
+		if byKind || len(plan) > maxBands {
 			label = plan[span.Number].Kind
 		}
 		i := slices.IndexFunc(bands, func(b render.Band) bool { return b.Label == label })
@@ -180,7 +208,9 @@ func (r *Report) faultBands(p Summary, end float64) (bands []render.Band) {
 			i = len(bands)
 			bands = append(bands, render.Band{Label: label})
 		}
-		bands[i].Intervals = append(bands[i].Intervals, [2]float64{from, until})
+		if !slices.Contains(bands[i].Intervals, interval) {
+			bands[i].Intervals = append(bands[i].Intervals, interval)
+		}
 	}
 	return bands
 }

@@ -34,30 +34,50 @@ func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
 		"t_agree":      "convergence time",
 	}
 	short := shortNames[m.Name]
+	if m.Base() == "t" {
+		short = m.Axis
+	}
 	if m.Owner() != "" { // a protocol or a membership has declared the metric
 		short = text.Words(m.Name)
 	}
 	return cmp.Or(short, "time "+m.Axis), " (" + r.unitOf("time") + ")"
 }
 
-// explainCurves returns the text below a plot of the metric: what its curves and bands are, and which runs
-// they leave out.
-func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
+// explainCurves returns the text below a plot of the metrics: what its curves and bands are, and which runs they leave
+// out.
+func (r *Report) explainCurves(curves []render.Series, metrics ...sim.Metric) string {
+	partial := slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return r.partialRuns(m) == "" })
+	runs := text.Count(r.design.Runs, "run")
+	if len(partial) == 0 {
+		return r.explainMeans(runs, curves)
+	}
 	if r.design.Runs == 1 {
-		explanation := "Each value is from a single run, so there are no confidence intervals."
-		if r.partialRuns(m) != "" {
-			explanation += " Runs in which " + m.Name + " is undefined are left out."
-		}
-		return explanation
+		names := text.Or(scenario.MetricNames(partial))
+		return r.explainMeans(runs, curves) + " Runs in which " + names + " is undefined are left out."
 	}
 
-	runs := text.Count(r.design.Runs, "run")
-	partial := r.partialRuns(m)
-	switch {
-	case partial != "" && r.Interrupted:
-		runs = "the finished runs in which " + m.Name + " is defined (" + partial + ")"
-	case partial != "":
-		runs = "the runs in which " + m.Name + " is defined (" + partial + ")"
+	var conditions []string
+	for _, m := range partial {
+		conditions = append(conditions, "in which "+m.Name+" is defined ("+r.partialRuns(m)+")")
+	}
+	runs = "the runs "
+	if r.Interrupted {
+		runs = "the finished runs "
+	}
+	explanation := r.explainMeans(runs+strings.Join(conditions, ", and of those "), curves)
+
+	hasIntervals := slices.ContainsFunc(curves, hasBand) || slices.ContainsFunc(curves, hasBar)
+	hasSingleRun := func(p Summary) bool { return p.RunsWith(partial[0].Name) == 1 }
+	if hasIntervals && slices.ContainsFunc(r.Points, hasSingleRun) {
+		explanation += " A value from a single run has no interval."
+	}
+	return explanation
+}
+
+// explainMeans says that the curves are means, and what their bands and bars are. runs describes the runs of a mean.
+func (r *Report) explainMeans(runs string, curves []render.Series) string {
+	if r.design.Runs == 1 {
+		return "Each value is from a single run, so there are no confidence intervals."
 	}
 
 	var marks []string
@@ -70,30 +90,68 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 	if marks == nil {
 		return "Means of " + runs + "."
 	}
+	return fmt.Sprintf("Means of %s; %s show 95%% confidence intervals (Student's t).", runs, text.And(marks))
+}
 
-	explanation := fmt.Sprintf("Means of %s; %s show 95%% confidence intervals (Student's t).", runs, text.And(marks))
-	hasSingleRun := func(p Summary) bool { return p.RunsWith(m.Name) == 1 }
-	if partial != "" && slices.ContainsFunc(r.Points, hasSingleRun) {
-		explanation += " A value from a single run has no interval."
+// runsText describes the runs of a point, as in "20 runs".
+func (r *Report) runsText() string {
+	if r.Interrupted {
+		return "the finished runs"
 	}
-	return explanation
+	return text.Count(r.design.Runs, "run")
+}
+
+// missedNodesText returns the end of a caption if the metrics count only the nodes that were reached, and many were
+// not. Otherwise it returns "".
+func (r *Report) missedNodesText(metrics []sim.Metric) (ending string) {
+	for _, note := range r.missedNodesNotes(scenario.MetricNames(metrics)...) {
+		ending += " Note: " + note + "."
+	}
+	return ending
+}
+
+// omittedRowsText returns the end of a caption if a figure leaves out live nodes, messages or runs. Otherwise it
+// returns "". counted is the number of those that it represents.
+func (r *Report) omittedRowsText(f Figure, counted int) string {
+	per := r.design.Scenario.Per
+	all := 0
+	for _, p := range r.pointsAlong(f) {
+		switch per {
+		case sim.PerRun:
+			all += len(p.Runs)
+		case sim.PerMessage:
+			all += p.Setup.Load.Count
+		default:
+			for _, run := range p.Runs {
+				all += run.Live
+			}
+		}
+	}
+
+	if counted >= all {
+		return ""
+	}
+	rows := map[sim.Per]string{sim.PerRun: "runs", sim.PerMessage: "messages", sim.PerNode: "live nodes of all runs"}
+	return fmt.Sprintf(" The plot leaves out %s of the %s %s, which have no measured value.",
+		text.Thousands(all-counted), text.Thousands(all), rows[per])
 }
 
 // hasBand reports whether two consecutive points of a curve have an interval.
 func hasBand(s render.Series) bool {
 	for k := range s.Y {
-		if hasInterval(s, k) && hasInterval(s, k+1) {
+		if !s.HasBars() && hasInterval(s, k) && hasInterval(s, k+1) {
 			return true
 		}
 	}
 	return false
 }
 
-// hasBar reports whether some point of a curve has an interval while its neighbors have none. Such an interval is drawn
-// as a bar.
+// hasBar reports whether some interval of a curve is drawn as a bar. That includes an interval whose neighbors have
+// none.
 func hasBar(s render.Series) bool {
 	for k := range s.Y {
-		if hasInterval(s, k) && !hasInterval(s, k-1) && !hasInterval(s, k+1) {
+		isAlone := !hasInterval(s, k-1) && !hasInterval(s, k+1)
+		if hasInterval(s, k) && (isAlone || s.HasBars()) {
 			return true
 		}
 	}
@@ -102,7 +160,8 @@ func hasBar(s render.Series) bool {
 
 // hasInterval reports whether point k of a curve is drawn with a confidence interval. k may be out of range.
 func hasInterval(s render.Series, k int) bool {
-	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k]) && !s.IsCutShort(k)
+	isSetApart := s.IsCutShort(k) && s.Labels == nil
+	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k]) && !isSetApart
 }
 
 // partialRuns says how many runs per point have the metric, as in "9 to 10 of 10". It returns "" if all runs have it.

@@ -43,6 +43,13 @@ func TestTheReportNamesParametersOfOnlySomeProtocols(t *testing.T) {
 // designOf makes the design of a small experiment. The flags may override its size.
 func designOf(t *testing.T, flags string, faults ...string) *experiment.Design {
 	t.Helper()
+	d, err := experiment.ParseDesign(wordsOf(flags, faults...)...)
+	require.NoError(t, err)
+	return d
+}
+
+// wordsOf returns the arguments for designOf.
+func wordsOf(flags string, faults ...string) []string {
 	words := strings.Fields(flags + " --seed 1")
 	for flag, value := range map[string]string{"-n": "20", "--runs": "2"} {
 		if !strings.Contains(flags, flag+" ") {
@@ -54,9 +61,7 @@ func designOf(t *testing.T, flags string, faults ...string) *experiment.Design {
 			words = append(words, "--fault", text)
 		}
 	}
-	d, err := experiment.ParseDesign(words...)
-	require.NoError(t, err)
-	return d
+	return words
 }
 
 func reportOf(t *testing.T, d *experiment.Design) *Report {

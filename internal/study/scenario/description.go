@@ -75,6 +75,9 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 	return w, nil
 }
 
+// IsMerging reports whether the scenario was restored from shards.
+func (s *Scenario) IsMerging() bool { return s.merging }
+
 // hashContents hashes the data that was read from the input files. It does not read the files again, because they
 // may be pipes.
 func (w *Sweep) hashContents() string {

@@ -1,0 +1,192 @@
+package report
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/render"
+)
+
+// This file plots the rows of --per node, message or run against a setting or a metric.
+
+const (
+	scatterSample = 4000 // the size of the random sample of a plot that has more rows
+	scatterGrid   = 30   // the number of columns and rows of the grid of a dotSampler
+	mostLargeDots = 100  // with more rows, the markers are small
+)
+
+// A dot is a row that has a value on both axes.
+type dot struct {
+	x, y float64
+	run  int // the number of the run, from 1; not set for a message, which is a mean over the runs
+	id   int // the ID of the node, or the number of the message; not set for a run
+}
+
+// scatterChart has a point for each row, or for a sample of the rows if they are too many.
+func (r *Report) scatterChart(f Figure) (render.Chart, error) {
+	per := r.design.Scenario.Per
+	points := r.pointsAlong(f)
+	sampler := newDotSampler()
+	for _, p := range points {
+		r.visitDots(f, p, sampler.count)
+	}
+	if sampler.total == 0 {
+		return render.Chart{}, r.noPointError(f.metrics()...)
+	}
+
+	c := r.chartAgainst(f)
+	c.Title += ", for each " + string(per)
+	c.PointKeys = dotKeys(c, per, r.design.Scenario.ColumnName(f.x), "run", string(per))
+	for _, p := range points {
+		curve := r.curveOf(&c, f, p)
+		curve.Apart = true
+		r.visitDots(f, p, func(d dot) {
+			if !sampler.keeps(d) {
+				return
+			}
+			keys := dotKeys(c, per, p.keyOf(f.x), strconv.Itoa(d.run), strconv.Itoa(d.id))
+			curve.X = append(curve.X, d.x)
+			curve.Y = append(curve.Y, d.y)
+			curve.PointKeys = append(curve.PointKeys, keys)
+		})
+	}
+
+	c.Dense = sampler.kept > mostLargeDots
+	r.chooseLogAxes(&c, f)
+	c.Caption = r.scatterCaption(f, sampler)
+	return c, nil
+}
+
+// dotKeys returns those of three CSV cells that are needed to identify a dot of a chart.
+func dotKeys(c render.Chart, per sim.Per, setting, run, id string) (keys []string) {
+	if c.X.Names != nil { // the x column has only the position of the name
+		keys = append(keys, setting)
+	}
+	if per != sim.PerMessage {
+		keys = append(keys, run)
+	}
+	if per != sim.PerRun {
+		keys = append(keys, id)
+	}
+	return keys
+}
+
+// visitDots calls visit for each row of a point that has a value on both axes.
+func (r *Report) visitDots(f Figure, p Summary, visit func(dot)) {
+	// visitRow takes a function that returns the value of a metric in a row.
+	visitRow := func(d dot, valueOf func(sim.Metric) (float64, bool)) {
+		var hasX, hasY bool
+		d.y, hasY = valueOf(f.metric)
+		if f.x == "" {
+			d.x, hasX = valueOf(f.against)
+		} else {
+			d.x, hasX = p.placeOn(sweptAxis(r.design, f.x)), true
+		}
+		if hasX && hasY {
+			visit(d)
+		}
+	}
+
+	if r.design.Scenario.Per == sim.PerMessage {
+		means := p.meansOfMessages(f.metrics())
+		for id := range means[f.metric.Name].All {
+			visitRow(dot{id: id}, valuesInRow(means, id))
+		}
+		return
+	}
+
+	for _, run := range p.Runs {
+		if r.design.Scenario.Per == sim.PerRun {
+			visitRow(dot{run: run.Number + 1}, func(m sim.Metric) (float64, bool) { return run.Value(m.Name) })
+		}
+		for id := range run.Rows[f.metric.Name].All {
+			visitRow(dot{run: run.Number + 1, id: id}, valuesInRow(run.Rows, id))
+		}
+	}
+}
+
+// meansOfMessages returns the rows of the messages, as means over the runs.
+func (p Summary) meansOfMessages(metrics []sim.Metric) sim.Rows {
+	rows := make(sim.Rows)
+	for _, m := range metrics {
+		for i, s := range p.perMessage(m) {
+			if s != nil {
+				rows[m.Name] = append(rows[m.Name], sim.Cell{ID: i + 1, Value: s.Mean})
+			}
+		}
+	}
+	return rows
+}
+
+// valuesInRow returns a function that looks up the values of one node or message.
+func valuesInRow(rows sim.Rows, id int) func(sim.Metric) (float64, bool) {
+	return func(m sim.Metric) (float64, bool) {
+		column := rows[m.Name]
+		k, found := slices.BinarySearchFunc(column, id, func(c sim.Cell, id int) int { return c.ID - id })
+		if !found {
+			return 0, false
+		}
+		return column[k].Value, true
+	}
+}
+
+func (r *Report) scatterCaption(f Figure, sampler *dotSampler) string {
+	caption := map[sim.Per]string{
+		sim.PerNode:    "Each point is a node of one run.",
+		sim.PerMessage: "Each point is a message, as a mean of " + r.runsText() + ".",
+		sim.PerRun:     "Each point is a run.",
+	}[r.design.Scenario.Per]
+
+	if sampler.kept < sampler.total {
+		caption += fmt.Sprintf(" The plot has %s of the %s points: a random sample, and the outliers.",
+			text.Thousands(sampler.kept), text.Thousands(sampler.total))
+	}
+	return caption + r.omittedRowsText(f, sampler.total) + r.missedNodesText(f.metrics())
+}
+
+// A dotSampler chooses the dots to draw. A random sample shows where dots are dense, but would miss rare ones, such as
+// the hubs of a graph. So it also keeps the first dot in each cell of a grid.
+type dotSampler struct {
+	total, kept int
+	low, high   dot // the corners of the grid
+	filled      map[[2]int]bool
+	random      *rand.Rand
+}
+
+func newDotSampler() *dotSampler {
+	return &dotSampler{filled: make(map[[2]int]bool), random: rand.New(rand.NewPCG(1, 1))}
+}
+
+// count must be called for all dots before keeps is called for any.
+func (s *dotSampler) count(d dot) {
+	if s.total == 0 {
+		s.low, s.high = d, d
+	}
+	s.low.x, s.low.y = min(s.low.x, d.x), min(s.low.y, d.y)
+	s.high.x, s.high.y = max(s.high.x, d.x), max(s.high.y, d.y)
+	s.total++
+}
+
+// keeps reports whether a dot is drawn.
+func (s *dotSampler) keeps(d dot) bool {
+	cell := [2]int{gridCell(d.x, s.low.x, s.high.x), gridCell(d.y, s.low.y, s.high.y)}
+	isSampled := s.random.IntN(s.total) < scatterSample
+	if !isSampled && s.filled[cell] {
+		return false
+	}
+
+	s.filled[cell] = true
+	s.kept++
+	return true
+}
+
+func gridCell(v, low, high float64) int {
+	if low == high {
+		return 0
+	}
+	return int(scatterGrid * (v - low) / (high - low))
+}
