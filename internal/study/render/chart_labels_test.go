@@ -70,3 +70,17 @@ func TestEachSubplotMayHaveItsOwnAxis(t *testing.T) {
 	assert.False(t, plots[1].Y.Log)
 	assert.NoError(t, c.check())
 }
+
+func TestALowSubplotShowsItsScale(t *testing.T) {
+	labelsOf := func(y Axis, values ...float64) (labels []string) {
+		part := Chart{Y: y, Series: []Series{{X: []float64{0, 1, 2}, Y: values}}}
+		for _, tick := range newOwnScale(part, 45).ticks {
+			if tick.label != "" {
+				labels = append(labels, tick.label)
+			}
+		}
+		return labels
+	}
+	assert.Equal(t, []string{"98", "100", "102", "104"}, labelsOf(Axis{}, 99.4, 100, 103.3))
+	assert.GreaterOrEqual(t, len(labelsOf(Axis{Log: true}, 1.2, 5e-5, 0)), 3, "0 and two powers of ten")
+}

@@ -343,8 +343,12 @@ func (l *chartLayout) describe() {
 	}
 
 	l.figure.name = cmp.Or(strings.TrimSpace(l.chart.Title), "Chart")
+	yScales := []scale{l.plot.y}
+	if l.chart.hasOwnAxes() {
+		yScales = l.yScales()
+	}
 	axes := []string{l.plot.x.description("x")}
-	for _, y := range l.yScales() {
+	for _, y := range yScales {
 		axes = append(axes, y.description("y"))
 	}
 	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s.", text.Amount(len(names), "curve"),

@@ -116,8 +116,7 @@ func (l *chartLayout) yScales() (scales []scale) {
 		return []scale{l.plot.y}
 	}
 	if c.hasOwnAxes() {
-		most := ticksFor(l.subplotHeight(), mostYTicks)
-		return mapped(c.parts(), func(part Chart) scale { return newYScale(part, most) })
+		return mapped(c.parts(), func(part Chart) scale { return newOwnScale(part, l.subplotHeight()) })
 	}
 
 	for i := range c.Panels[0].Plots {
@@ -131,6 +130,34 @@ func (l *chartLayout) yScales() (scales []scale) {
 		scales = append(scales, newYScale(together, most))
 	}
 	return scales
+}
+
+// newOwnScale returns the y axis of one of Chart.parts. Even a low subplot gets the two labels that show its scale.
+func newOwnScale(part Chart, height float64) (s scale) {
+	for most := ticksFor(height, mostYTicks); most <= mostYTicks; most++ {
+		s = newYScale(part, most)
+		if s.clearZero(height) >= 2 {
+			break
+		}
+	}
+	return s
+}
+
+// clearZero removes the labels that would touch the 0 of a logarithmic y axis. It returns the number of labels that
+// remain beside that 0.
+func (s *scale) clearZero(height float64) (labels int) {
+	for k, t := range s.ticks {
+		isZero := s.showsZero && k == 0
+		touchesZero := s.showsZero && (s.place(t.at)-zeroPlace)*height < tickSize
+		switch {
+		case isZero, t.label == "":
+		case touchesZero:
+			s.ticks[k].label = ""
+		default:
+			labels++
+		}
+	}
+	return labels
 }
 
 // drawPanels fills the plot with the panels. In a chart with a Size, only the last plot has labels on its x axis.
