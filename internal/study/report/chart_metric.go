@@ -95,7 +95,10 @@ func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
 // chooseLogAxes makes the axes of a chart from chartAgainst logarithmic if their values need that.
 func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
 	// Single rows nearly always include a small value, so their range alone says little.
-	mayBeLog := func(m sim.Metric) bool { return decays(m) || (f.kind == sweepFigure && m.Name != "coverage") }
+	mayBeLog := func(m sim.Metric) bool {
+		isShareOfNodes := m.Name == "coverage" || m.Name == "largest_component"
+		return decays(m) || (f.kind == sweepFigure && !isShareOfNodes)
+	}
 
 	xs, ys := coordinates(c.Series)
 	c.Y.Log = mayBeLog(f.metric) && wideRange(ys)

@@ -103,8 +103,7 @@ func (r *Report) writeRows(w *textfile.CSVWriter) {
 	metrics := r.rowMetrics()
 	compared := r.comparedMetrics()
 
-	columns := r.rowColumns(facts, metrics)
-	w.Write(append(r.settingColumns(settings, columns), columns...))
+	w.Write(r.rowHeader(settings, facts, metrics))
 
 	for _, p := range r.Points {
 		line := r.settingTexts(p, settings)
@@ -122,11 +121,45 @@ func (r *Report) writeRows(w *textfile.CSVWriter) {
 	}
 }
 
-// rowColumns names the columns of the rows that follow the settings.
-func (r *Report) rowColumns(facts []fact, metrics []sim.Metric) (names []string) {
-	for _, f := range facts {
-		names = append(names, f.name)
+// rowHeader returns the header for rows that have the settings with these keys, the facts and the metrics.
+func (r *Report) rowHeader(keys []string, facts []fact, metrics []sim.Metric) []string {
+	settings := r.columnNames(keys)
+	values := r.valueColumns(metrics)
+
+	// Programs that use --every-run rely on the columns of the settings, such as degree, so a later metric yields.
+	for i, name := range values {
+		if r.design.Scenario.Per == "" && isLaterMetric(name) && slices.Contains(settings, name) {
+			values[i] = "metric_" + name
+		}
 	}
+
+	taken := values
+	if r.rowKind() == sim.PerRun { // programs rely on param_messages, even if the metric messages has no column
+		usual := slices.DeleteFunc(scenario.MetricNames(sim.Metrics()), isLaterMetric)
+		taken = slices.Concat(values, usual)
+	}
+	for i, name := range settings {
+		if slices.Contains(taken, name) {
+			settings[i] = "param_" + name
+		}
+	}
+
+	header := settings
+	for _, f := range facts {
+		header = append(header, f.name)
+	}
+	return scenario.DistinctColumns(append(header, values...), keys)
+}
+
+// isLaterMetric reports whether a name is that of a metric which the releases that introduced --every-run do not have,
+// or have only with a membership.
+func isLaterMetric(name string) bool {
+	m, isMetric := sim.LookupMetric(name)
+	return isMetric && (m.NeedsRequest() || name == "estimate" || name == "true_value")
+}
+
+// valueColumns names the columns that the metrics have in a row.
+func (r *Report) valueColumns(metrics []sim.Metric) (names []string) {
 	for _, m := range metrics {
 		if r.averagesRows() {
 			names = append(names, statColumns(m)...)
@@ -138,23 +171,6 @@ func (r *Report) rowColumns(facts []fact, metrics []sim.Metric) (names []string)
 		names = append(names, m.Name+"_diff")
 	}
 	return names
-}
-
-// settingColumns names the columns of the settings with these keys in the rows. A setting that has the name of one of
-// the other columns gets a prefix.
-func (r *Report) settingColumns(keys, others []string) []string {
-	if r.rowKind() == sim.PerRun { // programs rely on param_messages, even if the metric messages has no column
-		usual := slices.DeleteFunc(sim.Metrics(), sim.Metric.NeedsRequest)
-		others = slices.Concat(others, scenario.MetricNames(usual))
-	}
-
-	names := r.columnNames(keys)
-	for i, name := range names {
-		if slices.Contains(others, name) {
-			names[i] = "param_" + name
-		}
-	}
-	return scenario.DistinctColumns(names, keys)
 }
 
 // appendValues appends the CSV cells of a row's values to a line. runs is the number of finished runs of the point.

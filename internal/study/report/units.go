@@ -140,7 +140,8 @@ func withDigits(x float64, digits int) string {
 	}
 
 	plain := strconv.FormatFloat(x, 'g', digits, 64)
-	if math.Abs(x) < 1000 {
+	rounded, _ := strconv.ParseFloat(plain, 64) // 999.9999999 is rounded to 1,000, which needs its comma
+	if math.Abs(rounded) < 1000 {
 		return plain
 	}
 	_, decimals, _ := strings.Cut(plain, ".")
