@@ -39,6 +39,16 @@ var (
 	})
 )
 
+// countingRounds is the scope of the metric rounds. Its first need gives the right hint to a user who asks how many
+// rounds a message takes.
+var countingRounds = always.with(&settings.Need{
+	Holds: func(n *settings.Network) bool { return !n.Protocol.Info().SpreadsMessages() },
+	Error: func(what string, _ *settings.Network) error {
+		return problem.Usagef("%s counts the rounds of an aggregation", what).
+			WithHint("for the rounds that a message takes, use t_100 or t_last with --synchronous")
+	},
+}).with(settings.Aggregation).simulated()
+
 // The conditions that an aggregation computes a mean, or a median.
 var (
 	ofMean   = statisticNeed(gossip.Mean)

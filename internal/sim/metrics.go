@@ -159,7 +159,7 @@ var metrics = [...]Metric{
 		"aggregation: fraction of the initial mass that was lost or added on balance: the change in the total " +
 			"of the values or of the weights, whichever is larger, over the live nodes and the packets in " +
 			"flight; the change in the values is relative to the sum of their absolute initial values"},
-	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", aggregation.simulated(),
+	{"rounds", "rounds", "rounds until the run ends", "Kempe et al. 2003", countingRounds,
 		"aggregation: number of rounds, or protocol cycles in continuous time, until the run ends"},
 	{"rank_error", "fraction", "error in rank", "Doerr et al. 2011", aggregation.with(ofMedian),
 		"aggregation: for a median, the fraction of the honest nodes' values by which a live node's final " +

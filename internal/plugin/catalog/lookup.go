@@ -38,6 +38,10 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 		return info, nil
 	}
 
+	if m, err := LookupMembership(name); err == nil {
+		return info, problem.Usagef("%s is a membership, and not a protocol that spreads messages", m.Name).
+			WithHint("use --membership " + m.Name)
+	}
 	if mode, ok := rumorMode(name); ok {
 		return info, problem.Usagef("%s is a mode of protocol rumor", name).
 			WithHint("use --protocol rumor --param mode=" + mode + "; see gossip describe-protocol rumor")

@@ -13,7 +13,8 @@ import (
 // of a user's variant of a protocol. Like a user's protocol, those packages import only the public package protocol.
 
 func rumorNotes(v protocol.Values, w gossip.Workload) []string {
-	if v.Bool("feedback") && w.LosesPackets {
+	stopsByFeedback := v.Bool("feedback") && v.Choice("stop") != "never" && v.Choice("stop") != "heard"
+	if stopsByFeedback && w.LosesPackets {
 		return []string{"lost feedback makes nodes spread a message longer, so packet loss increases coverage"}
 	}
 	return nil
