@@ -29,6 +29,7 @@ func TestEveryKindSelectsHubs(t *testing.T) {
 		"pause 3 HUBS":               "pause 3,7,9",
 		"lag 2 hubs by 1s":           "lag 3,7 by 1s",
 		"slow 20 % hubs by 2":        "slow 3,7 by 2",
+		"join 2 hubs at 1s":          "join 3,7",
 		"reset 2 hubs":               "reset 3,7",
 		"drop 2 hubs":                "drop 3,7",
 		"corrupt 2 hubs":             "corrupt 3,7",
@@ -48,6 +49,12 @@ func TestEveryKindSelectsHubs(t *testing.T) {
 func TestHubsAmongLiveAndCrashedNodes(t *testing.T) {
 	line := attack(t, "crash 2 hubs; crash 2 hubs at 1s; restart 1 hub at 2s", 1)
 	assert.Equal(t, []int{5, 9}, line[1].Nodes)
+	assert.Equal(t, []int{7}, line[2].Nodes)
+}
+
+func TestAnAttackTakesOnlyHubsThatHaveJoined(t *testing.T) {
+	line := attack(t, "join 1 hub at 1s; crash 1 hub; crash 1 hub at 2s", 1)
+	assert.Equal(t, []int{3}, line[0].Nodes)
 	assert.Equal(t, []int{7}, line[2].Nodes)
 }
 

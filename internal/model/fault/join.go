@@ -42,6 +42,7 @@ func (net *network) chooseNewcomers(p Plan, seed uint64) error {
 		}
 
 		net.reseed(seed, number)
+		net.degrees = f.degrees
 		net.exclude(taken)
 		changes, err := net.changesOf(f, number)
 		if err != nil {
