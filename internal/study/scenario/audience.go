@@ -118,7 +118,7 @@ func (s *Setup) Workload(n int, degrees fault.Degrees, seed uint64) (
 
 	candidates := withoutAttacked(possibleOrigins(n, subscribers, byzantine), attacked)
 	if isFromHub {
-		candidates = degrees.Hubs(candidates, 1, seed)
+		candidates = []int{s.largestSafeHub(candidates, n, degrees, seed)}
 	}
 
 	// Let drawMessages draw the origins as if only the candidates existed, numbered from 1. Then replace each such

@@ -34,6 +34,23 @@ func withoutAttacked(candidates, attacked []int) []int {
 	return others
 }
 
+// largestSafeHub returns the origin for --from hubs: the candidate with the most peers that no attack selects when it
+// is the origin. Random faults spare the origin, so an attack may find it live although these would have taken it.
+func (s *Setup) largestSafeHub(candidates []int, n int, degrees fault.Degrees, seed uint64) int {
+	plan := s.Faults.WithDegrees(degrees)
+	for {
+		hub := degrees.Hubs(candidates, 1, seed)[0]
+		spared := origins([]sim.Message{{Origin: hub}}, s.Writes)
+		attacked, _ := plan.Attacked(n, seed, spared...) // Workload has checked the plan
+
+		others := withoutAttacked(candidates, attacked)
+		if slices.Contains(others, hub) {
+			return hub
+		}
+		candidates = others
+	}
+}
+
 // usesHubs reports whether the faults, --among, --from or --upload select hubs.
 func (s *Setup) usesHubs() bool {
 	return s.Faults.HasHubs() || s.among.areHubs() || s.Load.From == fault.Hubs || s.Upload.HasHubs()

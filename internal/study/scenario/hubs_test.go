@@ -31,6 +31,17 @@ func TestOriginsAvoidAnAttack(t *testing.T) {
 	}
 }
 
+func TestTheHubOfFromAvoidsAnAttackAfterARandomFault(t *testing.T) {
+	for _, first := range []string{"join 50% at 1s", "crash 50%"} {
+		for seed := range uint64(10) {
+			cfg := runOf(t, seed, "powerlaw", "2", "-n", "40", "--from=hubs", "--fault", first, "--fault=crash 3 hubs")
+			for _, change := range cfg.Faults {
+				assert.NotContains(t, change.Nodes, cfg.Messages[0].Origin, first)
+			}
+		}
+	}
+}
+
 func TestAnAttackChangesTheDefaultOriginOfAllPoints(t *testing.T) {
 	w := sweepOf(t, "star", "crash 0,1 random,hubs")
 	require.Len(t, w.Points, 4)
