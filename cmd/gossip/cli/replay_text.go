@@ -193,7 +193,7 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 	case trace.TimerFired:
 		return fmt.Sprintf("a timer fires at node %s", node)
 	case trace.LinkWentUp:
-		return fmt.Sprintf("node %s regains its link to %s", node, peer)
+		return fmt.Sprintf("node %s gains a link to %s", node, peer)
 	case trace.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
 	case trace.ViewChanged:
