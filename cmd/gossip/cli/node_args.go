@@ -108,7 +108,7 @@ func (c *cli) openAndChoose(nodes string, seed uint64) (_ *cluster.Network, ids 
 	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), rec.Degree, seed); err != nil {
 		return nil, nil, false, problem.AsUsage(err)
 	}
-	if choice, _ := fault.ParseDraw(nodes); choice.AreHubs() {
+	if choice, _ := fault.ParseDraw(nodes, rec.Names()); choice.AreHubs() {
 		c.noteHubs(rec)
 	}
 	return network, text.OrEmpty(ids), isDrawn, nil

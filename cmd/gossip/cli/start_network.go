@@ -241,7 +241,7 @@ func (o *startNetworkOptions) passTags() error {
 // --subscribe, each tag draws with a seed of its own.
 func (o *startNetworkOptions) taggedNodes(arg, nodes, newTag string) ([]int, error) {
 	fileNames := nodename.FromFile(o.Graph.FileInfo())
-	if _, isDrawn := fault.ParseDraw(nodes); isDrawn {
+	if _, isDrawn := fault.ParseDraw(nodes, fileNames); isDrawn {
 		all := slices.Collect(o.Graph.IDs())
 		ids, _, err := fault.ChooseNodes(nodes, fileNames, all, fault.DegreesIn(o.Graph), seedFor(newTag, o.Spec.Seed))
 		if err != nil {

@@ -43,8 +43,8 @@ has all IDs from that of the first to that of the second.
   gossip fault 'cut "New York" -> all'
   gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
 
-The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. If a node is called hubs,
---from hubs means that node.
+The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. A name comes first: if a
+node is called 5 hubs, that fault means the node, and so does --from hubs if a node is called hubs.
 
 If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running
 network.`, nil)

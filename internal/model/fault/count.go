@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/nodename"
 )
 
 // This file reads the choices that draw their nodes: a percentage or a count, and the word that may follow it.
@@ -74,10 +76,14 @@ func parseCount(text string) (Nodes, bool) {
 	return Nodes{Which: Counted, Number: int(count), word: drawWord(words[1])}, err == nil
 }
 
-// ParseDraw reads a percentage or a count, such as 10%, "5 nodes" or "10% hubs". It reports false for any other text.
-func ParseDraw(text string) (Nodes, bool) {
+// ParseDraw reads a percentage or a count, such as 10%, "5 nodes" or "10% hubs". It reports false for any other text,
+// and for the name of a node.
+func ParseDraw(text string, names nodename.Table) (Nodes, bool) {
 	nodes, err := parseNodes(text)
-	return nodes, err == nil && nodes.isDrawn()
+	if err != nil || !nodes.isDrawn() || isNameList(text, names) {
+		return Nodes{}, false
+	}
+	return nodes, true
 }
 
 // isDrawn reports whether the nodes are given by their number, so that the seed takes part in choosing them.

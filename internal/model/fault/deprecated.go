@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gossip/internal/files/nodename"
 )
 
 // This file reads the [[fault]] tables of scenario files that were written for release 7dd5df4.
@@ -117,7 +119,7 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 // checkTargetsText checks that a text only selects nodes, and returns the text. Parse cannot do this check: it sees the
 // text with the times appended, so it would take the "at 2s" in nodes = "3 at 2s" for the time of the fault.
 func (k Kind) checkTargetsText(text, hint string) (string, error) {
-	template := NewTemplate(k.Name + " " + text)
+	template := NewTemplate(k.Name+" "+text, nodename.Table{})
 	for _, sweep := range template.Sweeps {
 		if sweep.Quantity.IsTime() || sweep.Quantity == Factor || sweep.Quantity == Loss {
 			return "", refuse(hint, "%q is not a choice of nodes", text)

@@ -102,13 +102,18 @@ func TestLacksHubs(t *testing.T) {
 }
 
 func TestHubsAndRandomAsNames(t *testing.T) {
-	names := nodename.Table{Names: []string{"hubs", "random", "Site 2 Hub"}}
+	names := nodename.Table{Names: []string{"hubs", "random", "Site 2 Hub", "5 hubs", "2 Hub", "3 Hub North"}}
 	for text, want := range map[string]string{
 		"crash hubs":          "crash 1",
 		"crash random,hubs":   "crash 1,2",
 		"crash 4, hubs":       "crash 1,4",
 		"crash 4 ,hubs":       "crash 1,4",
 		"cut 4,5 -> hubs":     "cut 4,5 -> 1",
+		"crash 5 hubs":        "crash 4",
+		"crash 1,2 Hub at 1s": "crash 1,5",
+		"crash 2 Hub, random": "crash 2,5",
+		"crash 3 Hub North":   "crash 6",
+		"cut 2 Hub<->1 hub":   "cut 5 <-> 7",
 		"crash Site 2 Hub":    "crash 3",
 		"cut hubs -> 2 hubs":  "cut 1 -> 3,7",
 		"crash 10% hubs at 0": "crash 7",
@@ -118,7 +123,7 @@ func TestHubsAndRandomAsNames(t *testing.T) {
 		line, err := Plan{f}.WithDegrees(someDegrees).Timeline(10, 1)
 		require.NoError(t, err, text)
 		assert.Equal(t, want, line[0].String(), text)
-		assert.Equal(t, slices.ContainsFunc(f.targets, Nodes.AreHubs), NewTemplate(text).IsAttack(), text)
+		assert.Equal(t, slices.ContainsFunc(f.targets, Nodes.AreHubs), NewTemplate(text, names).IsAttack(), text)
 	}
 }
 
@@ -130,7 +135,7 @@ func TestSweepsOfHubs(t *testing.T) {
 		"crash 0..20%:5% hubs,random":     {FractionOfNodes, ChoiceOfNodes},
 		"cut 1,2 <-> 5 random,hubs at 1s": {ChoiceOfNodes},
 	} {
-		template := NewTemplate(text)
+		template := NewTemplate(text, nodename.Table{})
 		var quantities []Quantity
 		for _, sweep := range template.Sweeps {
 			quantities = append(quantities, sweep.Quantity)
@@ -138,8 +143,8 @@ func TestSweepsOfHubs(t *testing.T) {
 		assert.Equal(t, want, quantities, text)
 		assert.True(t, template.IsAttack(), text)
 	}
-	assert.False(t, NewTemplate("restart 5 hubs").IsAttack())
-	assert.False(t, NewTemplate("crash 5 random").IsAttack())
+	assert.False(t, NewTemplate("restart 5 hubs", nodename.Table{}).IsAttack())
+	assert.False(t, NewTemplate("crash 5 random", nodename.Table{}).IsAttack())
 }
 
 func TestHubsAreWrittenAsTheyAreRead(t *testing.T) {

@@ -18,12 +18,6 @@ func ParseWithNames(text string, clock Clock, names nodename.Table) (Fault, erro
 	return parseWithNames(text, Fault{clock: clock}, names)
 }
 
-// WithNames returns the template for a network whose nodes may have names, see ParseWithNames.
-func (t Template) WithNames(names nodename.Table) Template {
-	t.names = names
-	return t
-}
-
 // parseWithNames is parse for a text that may have names of nodes.
 func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 	faultError := func(err error) error { return problem.Wrap(problem.AsUsage(err), "fault %q", text) }
@@ -45,9 +39,19 @@ func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 	return f, nil
 }
 
-// replaceNames replaces the names of nodes in a fault with their IDs. It looks for names only between the kind of the
-// fault and the first keyword.
+// replaceNames replaces the names of nodes in a fault with their IDs.
 func replaceNames(text string, names nodename.Table) (string, error) {
+	if refuseSweeps(text, names) != nil {
+		return text, nil //nolint:nilerr // the parser reports the sweep
+	}
+	return replaceChoices(text, func(choice string) (string, error) {
+		return replaceNamesInChoice(choice, names, "all", "rest")
+	})
+}
+
+// replaceChoices replaces each choice of nodes in a fault. The choices are between the kind of the fault and the first
+// keyword, and are separated by bars and arrows.
+func replaceChoices(text string, replace func(choice string) (string, error)) (string, error) {
 	trimmed := strings.TrimLeftFunc(text, unicode.IsSpace)
 	kindLength := strings.IndexFunc(trimmed, unicode.IsSpace)
 	if kindLength < 0 {
@@ -63,22 +67,21 @@ func replaceNames(text string, names nodename.Table) (string, error) {
 	targets, rest := nodename.CutAtKeyword(text[kindEnd:], kind.keywords(text)...)
 
 	hasSeveralFaults := strings.ContainsAny(nodename.Mask(targets), ";\n")
-	if hasSeveralFaults || refuseSweeps(text) != nil {
-		return text, nil // the parser reports both mistakes
+	if hasSeveralFaults {
+		return text, nil // the parser reports this mistake
 	}
 
 	groups := nodename.Split(targets, bar)
 	for i, group := range groups {
-		if groups[i], err = replaceNamesInGroup(group, names); err != nil {
+		if groups[i], err = replaceChoicesInGroup(group, replace); err != nil {
 			return "", err
 		}
 	}
 	return text[:kindEnd] + strings.Join(groups, bar) + rest, nil
 }
 
-// replaceNamesInGroup replaces the names in a group with IDs. A group is one choice of nodes, or two choices with an
-// arrow between them.
-func replaceNamesInGroup(group string, names nodename.Table) (_ string, err error) {
+// replaceChoicesInGroup is replaceChoices for a group: one choice of nodes, or two choices with an arrow between them.
+func replaceChoicesInGroup(group string, replace func(choice string) (string, error)) (_ string, err error) {
 	separator := arrow
 	if strings.Contains(nodename.Mask(group), bothWays) {
 		separator = bothWays
@@ -86,20 +89,19 @@ func replaceNamesInGroup(group string, names nodename.Table) (_ string, err erro
 
 	sides := nodename.Split(group, separator)
 	for i, side := range sides {
-		if sides[i], err = replaceNamesInChoice(side, names, "all", "rest"); err != nil {
+		if sides[i], err = replace(side); err != nil {
 			return "", err
 		}
 	}
 	return strings.Join(sides, separator), nil
 }
 
-// replaceNamesInChoice replaces the names in one choice of nodes with IDs. The words "nodes", "random" and "hubs" are
-// names, except after a number.
+// replaceNamesInChoice replaces the names in one choice of nodes with IDs. It leaves a count or a percentage unchanged.
 func replaceNamesInChoice(choice string, names nodename.Table, keywords ...string) (string, error) {
 	_, isCount := parseCount(choice)
 	amount, word := cutDrawWord(choice)
 	isPercentage := word != "" && strings.HasSuffix(amount, "%")
-	if isCount || isPercentage {
+	if (isCount || isPercentage) && !hasDrawWordInName(choice, names) {
 		return choice, nil
 	}
 
@@ -108,6 +110,29 @@ func replaceNamesInChoice(choice string, names nodename.Table, keywords ...strin
 		err = problem.WithHint(err, drawWordHint)
 	}
 	return withIDs, err
+}
+
+// isNameList reports whether a choice is a list of nodes in which at least one node is given by its name.
+func isNameList(choice string, names nodename.Table) bool {
+	withIDs, err := names.ReplaceNames(choice)
+	return err == nil && withIDs != choice
+}
+
+// hasDrawWordInName reports whether the word random or hubs in a choice belongs to the name of a node, such as "2 Hub".
+func hasDrawWordInName(choice string, names nodename.Table) bool {
+	return slices.ContainsFunc(strings.Fields(choice), isDrawWordList) && isNameList(choice, names)
+}
+
+// maskNames is like nodename.Mask, but also masks the choices in which an unquoted name has the word random or hubs.
+func maskNames(text string, names nodename.Table) string {
+	masked, _ := replaceChoices(text, func(choice string) (string, error) {
+		if !hasDrawWordInName(choice, names) {
+			return choice, nil
+		}
+		list := strings.TrimSpace(choice)
+		return strings.Replace(choice, list, strings.Repeat("_", len(list)), 1), nil
+	})
+	return nodename.Mask(masked)
 }
 
 // spell makes String write the names of the nodes, unless the list is long.

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 )
 
 // The keywords of a fault, except those for its beginning and its end.
@@ -115,7 +116,7 @@ func parse(text string, f Fault) (Fault, error) {
 	if err != nil {
 		return f, err
 	}
-	if err := refuseSweeps(text); err != nil {
+	if err := refuseSweeps(text, nodename.Table{}); err != nil {
 		return f, err
 	}
 	f.Kind = kind.Name

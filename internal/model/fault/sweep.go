@@ -40,7 +40,7 @@ type Template struct {
 
 	hasHubs bool // the fault selects hubs at some point of its sweeps
 	text    string
-	names   nodename.Table // see WithNames
+	names   nodename.Table
 }
 
 // Sweep is a list or a range in a Template.
@@ -70,9 +70,9 @@ var (
 
 // NewTemplate finds the lists and ranges in the text of a fault. Among node IDs, only a range with a step, such as
 // 3..7:1, is a sweep, because 3,7 and 3..7 select several nodes at once. ParsePoint reports any errors in the text.
-func NewTemplate(text string) Template {
-	t := Template{text: text}
-	spans := wordPattern().FindAllStringIndex(nodename.Mask(text), -1)
+func NewTemplate(text string, names nodename.Table) Template {
+	t := Template{text: text, names: names}
+	spans := wordPattern().FindAllStringIndex(maskNames(text, names), -1)
 	word := func(i int) string {
 		if i >= len(spans) {
 			return ""
@@ -181,8 +181,8 @@ func (t Template) ParsePoint(values []string, clock Clock) (Fault, error) {
 func (f Fault) IsEmpty() bool { return f.isEmpty }
 
 // refuseSweeps returns an error if the text of a fault has a list or a range in place of a number.
-func refuseSweeps(text string) error {
-	sweeps := NewTemplate(text).Sweeps
+func refuseSweeps(text string, names nodename.Table) error {
+	sweeps := NewTemplate(text, names).Sweeps
 	if len(sweeps) == 0 {
 		return nil
 	}

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/files/nodename"
 )
 
 func TestTemplatesFindSweeps(t *testing.T) {
@@ -26,7 +28,7 @@ func TestTemplatesFindSweeps(t *testing.T) {
 		"cut 1,2->3..4":                          "",
 		"crash 10.0.0.1:80,10.0.0.2:80,a-1..5:1": "",
 	} {
-		template := NewTemplate(text)
+		template := NewTemplate(text, nodename.Table{})
 		if want == "" {
 			assert.Empty(t, template.Sweeps, text)
 			continue
@@ -40,16 +42,16 @@ func TestTemplatesFindSweeps(t *testing.T) {
 }
 
 func TestASweptFaultMayHaveNoDuration(t *testing.T) {
-	crash, err := NewTemplate("crash 3 at 1s for 0s,5s").ParsePoint([]string{"0s"}, Clock{})
+	crash, err := NewTemplate("crash 3 at 1s for 0s,5s", nodename.Table{}).ParsePoint([]string{"0s"}, Clock{})
 	require.NoError(t, err)
 	assert.True(t, crash.IsEmpty())
 	line, err := append(Plan{crash}, plan(t, "restart 3 at 2s", Clock{})...).Timeline(10, 1)
 	require.NoError(t, err)
 	assert.Empty(t, line)
 
-	_, err = NewTemplate("crash 10%,20% for 0s").ParsePoint([]string{"10%"}, Clock{})
+	_, err = NewTemplate("crash 10%,20% for 0s", nodename.Table{}).ParsePoint([]string{"10%"}, Clock{})
 	assert.ErrorContains(t, err, "is not after the start time", "no point would have the fault")
-	_, err = NewTemplate("pause 3 from 1s,3s to 2s").ParsePoint([]string{"3s"}, Clock{})
+	_, err = NewTemplate("pause 3 from 1s,3s to 2s", nodename.Table{}).ParsePoint([]string{"3s"}, Clock{})
 	assert.ErrorContains(t, err, "is not after the start time")
 }
 

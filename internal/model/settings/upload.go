@@ -25,11 +25,12 @@ type UploadClasses struct {
 
 // uploadClass is a set of nodes and their rate. The nodes are listed, drawn at random, or hubs.
 type uploadClass struct {
-	nodes   string      // the listed nodes, in the syntax of a fault; "" if they are not listed
-	percent float64     // the percentage of all nodes that is drawn at random; 0 for other classes
-	hubs    fault.Nodes // the hubs; the zero value for other classes
-	rate    int64       // bytes per second; 0 means unlimited
+	nodes string      // the nodes, in the syntax of a fault
+	drawn fault.Nodes // the percentage or the count; the zero value if the nodes are listed
+	rate  int64       // bytes per second; 0 means unlimited
 }
+
+func (c uploadClass) isListed() bool { return c.drawn.Which == fault.Named }
 
 // HasClasses reports whether a value of --upload names classes. If so, its commas separate the classes, and not the
 // values of a sweep.
@@ -69,7 +70,7 @@ func (u *UploadClasses) parseClasses(value string) error {
 		if err != nil {
 			return err
 		}
-		totalPercent += class.percent + class.hubs.Percent
+		totalPercent += class.drawn.Percent
 		nodes = ""
 
 		isRest := class.nodes == "rest" || class.nodes == "all"
@@ -107,18 +108,15 @@ func parseClass(nodes, rate string) (class uploadClass, err error) {
 		return class, fmt.Errorf("the rate %q of %s is invalid: %w", rate, nodes, err)
 	}
 
-	drawn, isDrawn := fault.ParseDraw(nodes)
+	class.nodes = nodes
 	switch {
 	case nodes == "":
 		return class, errors.New("a class has no nodes; write NODES=RATE, such as 20%=1Gbit")
 	case strings.HasSuffix(nodes, "%"):
-		class.percent, err = ParsePercent(nodes)
-	case isDrawn && drawn.AreHubs():
-		class.hubs = drawn
-	case isDrawn && drawn.Which == fault.Percentage: // such as "20% random"
-		class.percent = drawn.Percent
+		class.drawn.Which = fault.Percentage
+		class.drawn.Percent, err = ParsePercent(nodes)
 	default:
-		class.nodes = nodes
+		class.drawn, _ = fault.ParseDraw(nodes, nodename.Table{}) // ResolveNames may find that the text is a name
 	}
 	return class, err
 }
@@ -160,16 +158,19 @@ func (u UploadClasses) Slowest() int64 {
 
 // HasHubs reports whether a class consists of hubs.
 func (u UploadClasses) HasHubs() bool {
-	return slices.ContainsFunc(u.classes, func(class uploadClass) bool { return class.hubs.AreHubs() })
+	return slices.ContainsFunc(u.classes, func(class uploadClass) bool { return class.drawn.AreHubs() })
 }
 
 // ResolveNames returns a copy of the classes in which the names of nodes are replaced by their IDs.
 func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {
 	u.classes = slices.Clone(u.classes)
 	for i, class := range u.classes {
-		if class.nodes == "" {
+		_, isDrawn := fault.ParseDraw(class.nodes, names)
+		if isDrawn || strings.HasSuffix(class.nodes, "%") {
 			continue
 		}
+
+		u.classes[i].drawn = fault.Nodes{}
 		if u.classes[i].nodes, err = names.ReplaceNames(class.nodes); err != nil {
 			return u, problem.Wrap(problem.AsUsage(err), "--upload %s", u.text)
 		}
@@ -182,7 +183,7 @@ func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err 
 const uploadDraws = 0x75706c6f6164
 
 // Assign gives each of n nodes its rate. It first assigns the listed nodes, and then the hubs. The seed then draws the
-// nodes for the percentages from the remaining nodes. The result is nil if no node has a limit.
+// nodes of the other classes from the remaining nodes. The result is nil if no node has a limit.
 func (u UploadClasses) Assign(n int, degrees fault.Degrees, seed uint64) (*link.Uploads, error) {
 	if len(u.classes) == 0 && u.rest == 0 {
 		return nil, nil
@@ -193,46 +194,72 @@ func (u UploadClasses) Assign(n int, degrees fault.Degrees, seed uint64) (*link.
 	}
 
 	assigned.Rates = make([]int64, n)
-	unlisted, err := u.assignListed(assigned.Rates)
+	unassigned, err := u.assignListed(assigned.Rates)
 	if err == nil {
-		unlisted, err = u.assignHubs(assigned.Rates, unlisted, degrees, seed)
+		unassigned, err = u.assignHubs(assigned.Rates, unassigned, degrees, seed)
+	}
+	if err == nil {
+		err = u.assignRandom(assigned.Rates, unassigned, seed)
 	}
 	if err != nil {
 		return nil, problem.Usagef("--upload %s: %v", u.text, err).WithHint(problem.HintOf(err))
 	}
+	return assigned, nil
+}
 
+// assignRandom sets the rates of the classes of random nodes, which it draws among the indexes in unassigned.
+func (u UploadClasses) assignRandom(rates []int64, unassigned []int, seed uint64) error {
 	random := rand.New(rand.NewPCG(seed, uploadDraws))
-	random.Shuffle(len(unlisted), func(i, j int) { unlisted[i], unlisted[j] = unlisted[j], unlisted[i] })
+	random.Shuffle(len(unassigned), func(i, j int) { unassigned[i], unassigned[j] = unassigned[j], unassigned[i] })
 
 	// Each class takes the next nodes in the shuffled order. Rounding the cumulative percentage keeps the total exact.
-	// A class of listed nodes or of hubs has the percentage 0, and so takes none here.
-	cumulativePercent, taken := 0.0, 0
+	n := len(rates)
+	cumulativePercent, cumulativeCount, taken := 0.0, 0, 0
 	for _, class := range u.classes {
-		cumulativePercent += class.percent
-		cumulativeNodes := int(math.Round(cumulativePercent * float64(n) / 100))
-		end := min(cumulativeNodes, len(unlisted))
-		if class.percent > 0 && end == taken {
-			return nil, problem.Usagef("--upload %s: no node is left for the class of %g%% in a network of %s",
-				u.text, class.percent, text.Amount(n, "node")).WithHint("use more nodes, or other percentages")
+		if class.isListed() || class.drawn.AreHubs() {
+			continue
+		}
+		if left := len(unassigned) - taken; class.drawn.Number > left {
+			return class.tooLargeError(left)
+		}
+
+		cumulativePercent += class.drawn.Percent
+		cumulativeCount += class.drawn.Number
+		cumulativeNodes := cumulativeCount + int(math.Round(cumulativePercent*float64(n)/100))
+		end := min(cumulativeNodes, len(unassigned))
+		if class.drawn.Percent > 0 && end == taken {
+			return class.emptyError(n)
 		}
 		for ; taken < end; taken++ {
-			assigned.Rates[unlisted[taken]] = class.rate
+			rates[unassigned[taken]] = class.rate
 		}
 	}
-	return assigned, nil
+	return nil
+}
+
+func (c uploadClass) emptyError(n int) error {
+	return problem.Usagef("no node is left for the class of %s in a network of %s", c.drawn, text.Amount(n, "node")).
+		WithHint("use more nodes, or other percentages")
+}
+
+func (c uploadClass) tooLargeError(left int) error {
+	return problem.Usagef("the class of %s is larger than the %s left for it", c.drawn, text.Amount(left, "node")).
+		WithHint("use more nodes, or smaller classes")
 }
 
 // assignHubs sets the rates of the classes of hubs, which it finds among the nodes with the indexes in unassigned. It
 // returns the indexes that are left.
 func (u UploadClasses) assignHubs(rates []int64, unassigned []int, degrees fault.Degrees, seed uint64) ([]int, error) {
 	for _, class := range u.classes {
-		if !class.hubs.AreHubs() {
+		if !class.drawn.AreHubs() {
 			continue
 		}
-		count := class.hubs.Count(len(rates))
-		if count == 0 || count > len(unassigned) {
-			return nil, problem.Usagef("the class of %s needs from 1 to %s, but it has %d",
-				class.hubs, text.Amount(len(unassigned), "node"), count).WithHint("use more nodes, or other numbers")
+		count := class.drawn.Count(len(rates))
+		if count > len(unassigned) {
+			return nil, class.tooLargeError(len(unassigned))
+		}
+		if count == 0 && class.drawn.Percent > 0 {
+			return nil, class.emptyError(len(rates))
 		}
 
 		ids := make([]int, len(unassigned))
@@ -256,7 +283,7 @@ func (u UploadClasses) assignHubs(rates []int64, unassigned []int, degrees fault
 func (u UploadClasses) assignListed(rates []int64) (unlisted []int, err error) {
 	isListed := make([]bool, len(rates))
 	for _, class := range u.classes {
-		if class.nodes == "" {
+		if !class.isListed() {
 			continue
 		}
 		ids, err := fault.ParseIDs(class.nodes, len(rates))

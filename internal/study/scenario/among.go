@@ -30,7 +30,7 @@ func (a among) keyword() string {
 
 // areHubs reports whether the flag selects the nodes with the most peers.
 func (a among) areHubs() bool {
-	nodes, _ := fault.ParseDraw(a.words)
+	nodes, _ := fault.ParseDraw(a.words, a.names)
 	return nodes.AreHubs()
 }
 

@@ -97,6 +97,9 @@ func (s *Scenario) axes() ([]Axis, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := s.readNamesForFaults(axes); err != nil {
+		return nil, err
+	}
 	faults, err := s.readFaultAxes()
 	if err != nil {
 		return nil, err

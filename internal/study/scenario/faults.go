@@ -28,7 +28,7 @@ func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	s.FaultAxes = nil
 	seen := make(map[string]int) // the number of faults of each kind so far
 	for i, arg := range s.FaultTexts() {
-		template := fault.NewTemplate(arg)
+		template := fault.NewTemplate(arg, s.names())
 		seen[template.Kind]++
 		for _, sweep := range template.Sweeps {
 			if _, err := fault.LookupKind(template.Kind); err != nil {
@@ -157,7 +157,7 @@ func (s *Scenario) faultValues(faultIndex int, values Combination) (texts []stri
 // setFaults parses the faults with the values of a point, and checks them.
 func (s *Scenario) setFaults(setup *Setup, values Combination) error {
 	for i, text := range s.FaultTexts() {
-		template := fault.NewTemplate(text).WithNames(s.names())
+		template := fault.NewTemplate(text, s.names())
 		f, err := template.ParsePoint(s.faultValues(i, values), s.clock(setup))
 		if err != nil {
 			return problem.AsUsage(err)

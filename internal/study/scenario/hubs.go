@@ -3,6 +3,7 @@ package scenario
 import (
 	"slices"
 
+	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/topology"
@@ -13,12 +14,12 @@ import (
 // DefaultsToRandomOrigin reports whether an attack replaces the default origin, node 1, which is a hub in many
 // topologies. The result holds for all points of a sweep, so that failures and attacks are compared on equal terms.
 func (s *Scenario) DefaultsToRandomOrigin() bool {
-	return s.Text(originFlag) == "" && HasAttack(s.FaultTexts())
+	return s.Text(originFlag) == "" && HasAttack(s.FaultTexts(), s.names())
 }
 
 // HasAttack reports whether one of the faults, which may have sweeps, harms hubs.
-func HasAttack(faultTexts []string) bool {
-	return slices.ContainsFunc(faultTexts, func(text string) bool { return fault.NewTemplate(text).IsAttack() })
+func HasAttack(faultTexts []string, names nodename.Table) bool {
+	return slices.ContainsFunc(faultTexts, func(text string) bool { return fault.NewTemplate(text, names).IsAttack() })
 }
 
 // withoutAttacked returns the possible origins that are not attacked, or all of them if none would be left. Both lists

@@ -80,3 +80,22 @@ func TestFromHubs(t *testing.T) {
 		assert.Equal(t, want, cfg.Graph.FileInfo().Names[cfg.Messages[0].Origin-1], "a name comes first")
 	}
 }
+
+func TestANameThatLooksLikeHubsMeansItsNode(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "edges.csv")
+	require.NoError(t, os.WriteFile(path, []byte("source,target\ncenter,a\ncenter,b\ncenter,2 Hub\n"), 0o600))
+	const namesake = 1 // the nodes are numbered in the order of their names
+
+	w, err := Parse("file", path, "--fault", "crash 3,2 Hub at 1s", "--among", "2 Hub", "--upload", "2 Hub=7")
+	require.NoError(t, err)
+	require.Len(t, w.Points, 1)
+	setup := w.Points[0].Setup
+	assert.False(t, setup.usesHubs())
+	assert.False(t, setup.Load.DrawsOrigins())
+
+	cfg, err := setup.Config(1)
+	require.NoError(t, err)
+	assert.Equal(t, []int{namesake, 3}, cfg.Faults[0].Nodes)
+	assert.Equal(t, []int{namesake}, cfg.Among)
+	assert.Equal(t, []int64{7, 0, 0, 0}, cfg.Network.Uploads.Rates)
+}

@@ -75,6 +75,16 @@ func (s *Scenario) readNames(axes []Axis) error {
 	return s.setTopology(&Setup{Graphs: s.graphs}, first)
 }
 
+// readNamesForFaults reads the graph file if there are faults. Only the names tell whether "crash 1,2 Hub" is a sweep
+// or a list of nodes.
+func (s *Scenario) readNamesForFaults(topologyAxes []Axis) error {
+	hasGraphFile := len(s.Topology) > 0 && takesPath(s.Topology[0])
+	if !hasGraphFile || len(s.FaultTexts()) == 0 {
+		return nil
+	}
+	return s.readNames(append(slices.Clone(topologyAxes), axisOf(s.Flag(nodesFlag))))
+}
+
 // sameOrigin reports whether two values of --from mean the same origin. Call readNames first.
 func (s *Scenario) sameOrigin(a, b string) bool {
 	a, errA := s.names().ReplaceNames(a, s.originKeywords()...)

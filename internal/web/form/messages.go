@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
 	"gossip/internal/study/scenario"
 )
 
@@ -51,7 +52,7 @@ func (d describer) messagesGroup() Group {
 
 // defaultOrigin returns the value that --from has if neither the user nor a preset gives it.
 func defaultOrigin(settings url.Values) string {
-	if scenario.HasAttack(settings["fault"]) {
+	if scenario.HasAttack(settings["fault"], nodename.Table{}) {
 		return "random"
 	}
 	return "1"
