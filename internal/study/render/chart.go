@@ -64,7 +64,7 @@ type Series struct {
 	Keys []string // a value for each of Chart.Keys
 	X, Y []float64
 
-	PointKeys [][]string // for each point, a value for each of Chart.PointKeys
+	PointKeys [][]string // the keys of each point: a value for each of Chart.PointKeys
 
 	// Low and High are the ends of the interval of each Y, and XLow and XHigh of each X; nil for none. See HasBars for
 	// how they are drawn.

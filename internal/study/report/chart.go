@@ -148,8 +148,8 @@ func counterpartOf(m sim.Metric) sim.Metric {
 // noPointError says why a chart of these metrics has no point.
 func (r *Report) noPointError(metrics ...sim.Metric) error {
 	for _, m := range metrics {
-		if !r.hasMetric(m.Name) {
-			return fmt.Errorf("no run has a value for %s: %s", m.Name, strings.Join(r.gapReasons(m.Name), "; "))
+		if reasons := r.whyNoRunHas(m.Name); reasons != nil {
+			return fmt.Errorf("no run has a value for %s: %s", m.Name, strings.Join(reasons, "; "))
 		}
 	}
 
@@ -159,10 +159,14 @@ func (r *Report) noPointError(metrics ...sim.Metric) error {
 	return fmt.Errorf("no row has a value for %s", text.And(scenario.MetricNames(metrics)))
 }
 
-// gapReasons lists the reasons why runs lack a metric.
-func (r *Report) gapReasons(metric string) (reasons []string) {
-	for _, p := range r.Points {
-		if g, hasGap := r.gapOf(p, metric); hasGap && !slices.Contains(reasons, g.reason) {
+// whyNoRunHas lists the reasons why the runs lack a metric. It returns nil if some run has a value.
+func (r *Report) whyNoRunHas(metric string) (reasons []string) {
+	for _, p := range r.finishedPoints() {
+		g, hasGap := r.gapOf(*p, metric)
+		if !hasGap || g.part != "" {
+			return nil
+		}
+		if !slices.Contains(reasons, g.reason) {
 			reasons = append(reasons, g.reason)
 		}
 	}

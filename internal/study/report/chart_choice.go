@@ -39,11 +39,7 @@ func ChooseFigure(d *experiment.Design) (Figure, error) {
 	if err := f.checkSize(d); err != nil {
 		return f, err
 	}
-
-	for _, p := range d.Points {
-		f.extendRequest(p)
-	}
-	return f, nil
+	return f, f.extendRequests(d)
 }
 
 // chooseByDefault chooses the figure without --per and --against. Unless --chart says otherwise, it takes the first of
@@ -136,29 +132,22 @@ func chooseDelays(d *experiment.Design) (Figure, error) {
 	return f.asSeries(delayClock, plotOf("coverage")), nil
 }
 
-// extendRequest makes the runs of a point record what the figure needs. The table stays as it is, because only the
-// flags choose its rows and columns.
-func (f Figure) extendRequest(p scenario.Point) {
-	request := &p.Setup.Request
-	var needed []sim.Metric
-	switch {
-	case f.kind == timelineFigure:
-		request.Listings = true
-		request.Delays = p.Publishes() // a merge of shards may ask for either chart
-	case f.kind == seriesFigure && f.clock == delayClock:
-		request.Delays = p.Publishes()
-	case f.kind == seriesFigure && f.clock == runClock:
-		request.Per = sim.PerTime
-		needed = slices.Concat(f.plots...)
-	case f.kind == distributionFigure && request.Per == sim.PerNode && isDeliveryValue(f.metric):
-		needed = []sim.Metric{scenario.MetricNamed("coverage")} // only this value counts the nodes that were not reached
+// extendRequests makes the runs record what the figure needs. The table stays as it is, because only the flags choose
+// its rows and columns.
+func (f Figure) extendRequests(d *experiment.Design) error {
+	if f.kind == seriesFigure && f.clock == runClock {
+		return d.RequestCurves(slices.Concat(f.plots...))
 	}
 
-	for _, m := range needed {
-		if p.CanHave(m) && !request.Has(m.Name) {
-			request.Metrics = append(request.Metrics, m)
+	isTimeline := f.kind == timelineFigure
+	showsDelays := f.kind == seriesFigure && f.clock == delayClock
+	if isTimeline || showsDelays {
+		for _, p := range d.Points {
+			p.Setup.Request.Listings = isTimeline
+			p.Setup.Request.Delays = p.Publishes() // with a timeline too, because a merge may ask for either chart
 		}
 	}
+	return nil
 }
 
 // checkSize refuses a figure with too many curves, names or plots.

@@ -3,6 +3,7 @@ package report
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
@@ -18,18 +19,26 @@ import (
 // plotDesignOf is like designOf, but also takes --metric and --chart, which only the command declares.
 func plotDesignOf(t *testing.T, flags string, faults ...string) *experiment.Design {
 	t.Helper()
-	fs := pflag.NewFlagSet("simulate", pflag.ContinueOnError)
-	s := scenario.New(fs, settings.Simulate)
+	d, err := parsePlotDesign(settings.Simulate, wordsOf(flags, faults...))
+	require.NoError(t, err, flags)
+	return d
+}
+
+func parsePlotDesign(command settings.Command, words []string) (*experiment.Design, error) {
+	fs := pflag.NewFlagSet(command.String(), pflag.ContinueOnError)
+	s := scenario.New(fs, command)
 	fs.StringVar(&s.Metric, "metric", "", "")
 	fs.StringVar(&s.Chart, "chart", "", "")
-	require.NoError(t, fs.Parse(wordsOf(flags, faults...)), flags)
+	if err := fs.Parse(words); err != nil {
+		return nil, err
+	}
 
 	s.Topology = fs.Args()
 	sweep, err := s.Sweep()
-	require.NoError(t, err, flags)
-	d, err := experiment.NewDesign(sweep)
-	require.NoError(t, err, flags)
-	return d
+	if err != nil {
+		return nil, err
+	}
+	return experiment.NewDesign(sweep)
 }
 
 func chartOf(t *testing.T, flags string, faults ...string) (render.Chart, error) {
@@ -128,12 +137,61 @@ func TestTheHintsOfRefusedPlotsWork(t *testing.T) {
 	}
 }
 
+func TestAgainstANameThatIsASettingAndAMetric(t *testing.T) {
+	for flags, isMetric := range map[string]bool{
+		"random 3,4 --against degree --per node":          true,
+		"random 3,4 --against degree --per run":           false,
+		"random 3,4 --against degree --per message":       false,
+		"random 3,4 --against degree":                     false,
+		"--messages 1,2 --against messages --per time":    true,
+		"--messages 1,2 --against messages --per node":    false,
+		"--messages 1,2 --against messages --per message": false,
+	} {
+		against := plotDesignOf(t, flags).Against
+		assert.Equal(t, isMetric, against.Metric.Name != "", flags)
+		assert.Equal(t, !isMetric, against.Setting != "", flags)
+	}
+}
+
+func TestPlotsOfMessagesHaveTheRowsOfTheTable(t *testing.T) {
+	const flags = "--per message --messages 5 --warmup 2"
+	series, err := chartOf(t, flags)
+	require.NoError(t, err)
+	assert.Equal(t, []float64{3, 4, 5}, series.Series[0].X)
+
+	scatter, err := chartOf(t, flags+" --against t_avg")
+	require.NoError(t, err)
+	assert.Equal(t, "Each point is a message, as a mean of 2 runs.", scatter.Caption)
+}
+
+func TestAPlotOverTimeHasTheLimitsOfRealRuns(t *testing.T) {
+	realDesignOf := func(flags string) *experiment.Design {
+		d, err := parsePlotDesign(settings.Run, wordsOf(flags))
+		require.NoError(t, err, flags)
+		return d
+	}
+
+	_, err := ChooseFigure(realDesignOf("--metric rmr"))
+	assert.ErrorContains(t, err, "gossip run cannot plot rmr over time")
+
+	for _, flags := range []string{"--metric traffic", "--protocol pushsum --param interval=10ms"} {
+		d := realDesignOf(flags)
+		figureOf(t, d)
+		assert.Equal(t, 100*time.Millisecond, d.Points[0].Setup.Request.MinTick, flags)
+	}
+
+	_, err = parsePlotDesign(settings.Run, wordsOf("--per time --metric nonsense", "crash 2 at 1s"))
+	assert.ErrorContains(t, err, `unknown metric "nonsense"`)
+}
+
 func TestAnEmptyPlotSaysWhy(t *testing.T) {
 	for _, c := range []struct{ flags, fault, reason string }{
 		{"--among affected", "drop 3", "--among selects only nodes that are down, Byzantine"},
 		{"--among affected -n 5,10", "crash 3", "--among selects only nodes that are down, Byzantine"},
 		{"--from 2", "crash 2 at 0s", "no run has a value for coverage: the origin, node 2, was down"},
 		{"-n 3", "crash 1,2 at 1s; drop 3", "all nodes are down, Byzantine or not subscribed"},
+		{"--per time --metric traffic", "crash 1 at 0s", "traffic: the origin, node 1, was down"},
+		{"--per time --metric traffic --latency 0", "", "traffic: a rate needs some time"},
 		{"-n 5,10 --until 1ms --metric t_100", "", "t_100: the time limit ended the run first"},
 	} {
 		_, err := chartOf(t, c.flags, strings.Split(c.fault, "; ")...)

@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"slices"
-	"sort"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -16,18 +15,6 @@ import (
 
 // distributionSteps limits the steps of a distribution function. A curve with more values keeps their quantiles.
 const distributionSteps = 500
-
-// A population is the nodes of one run, or the runs of one point.
-type population struct {
-	values []float64 // ascending
-	size   int       // the number of members, including those without a value
-}
-
-// fractionUpTo returns the fraction of the members whose value is at most x.
-func (p population) fractionUpTo(x float64) float64 {
-	count := sort.Search(len(p.values), func(i int) bool { return p.values[i] > x })
-	return float64(count) / float64(p.size)
-}
 
 // distributionChart has a distribution function for each point. Over the nodes, it is the mean of those of the runs.
 func (r *Report) distributionChart(f Figure) (render.Chart, error) {
@@ -67,7 +54,6 @@ func (r *Report) distributionCurve(f Figure, p Summary) render.Series {
 	var steps []float64
 	for _, each := range r.populations(p, f.metric) {
 		if each.size > 0 {
-			slices.Sort(each.values)
 			populations = append(populations, each)
 			steps = append(steps, stepsOf(each.values)...)
 		}
@@ -90,23 +76,15 @@ func (r *Report) distributionCurve(f Figure, p Summary) render.Series {
 	return curve
 }
 
-// populations returns the runs of a point, or the nodes of each of its runs. Their values are not yet sorted.
+// populations returns the runs of a point, or the nodes of each of its runs.
 func (r *Report) populations(p Summary, m sim.Metric) (all []population) {
 	if r.design.Scenario.Per == sim.PerRun {
-		runs := population{size: len(p.Runs)}
-		for _, run := range p.Runs {
-			if value, exists := run.Value(m.Name); exists {
-				runs.values = append(runs.values, value)
-			}
-		}
-		return []population{runs}
+		return []population{r.populationOf(p, m)}
 	}
 
-	for _, run := range p.Runs {
-		nodes := population{size: countedNodesOf(run, m)}
-		for _, value := range run.Rows[m.Name].All {
-			nodes.values = append(nodes.values, value)
-		}
+	for i, run := range p.Runs {
+		nodes := r.populationOf(Summary{Point: p.Point, Runs: p.Runs[i : i+1]}, m)
+		nodes.size = countedNodesOf(run, m)
 		all = append(all, nodes)
 	}
 	return all
@@ -116,7 +94,7 @@ func (r *Report) populations(p Summary, m sim.Metric) (all []population) {
 func countedNodesOf(run experiment.Run, m sim.Metric) int {
 	count := len(run.Rows[m.Name])
 	if isDeliveryValue(m) {
-		return max(count, len(run.Rows["coverage"])) // see Figure.extendRequest
+		return max(count, len(run.Rows["coverage"])) // the runs measure it for this purpose
 	}
 	return count
 }

@@ -44,7 +44,6 @@ func TestThePointsOfEachKindOfPlot(t *testing.T) {
 			2,,messages_per_round,1,0,,`},
 		"by message": {"line -n 3 --per message --messages 3 --warmup 1", "", `
 			curve,label,message,t_last,low,high
-			1,,1,,,
 			1,,2,2,2,2
 			1,,3,2,2,2`},
 		"nodes, of which one is never reached": {"line -n 5 --per node --metric t", "crash 4", `

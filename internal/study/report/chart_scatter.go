@@ -77,60 +77,21 @@ func dotKeys(c render.Chart, per sim.Per, setting, run, id string) (keys []strin
 
 // visitDots calls visit for each row of a point that has a value on both axes.
 func (r *Report) visitDots(f Figure, p Summary, visit func(dot)) {
-	// visitRow takes a function that returns the value of a metric in a row.
-	visitRow := func(d dot, valueOf func(sim.Metric) (float64, bool)) {
-		var hasX, hasY bool
-		d.y, hasY = valueOf(f.metric)
+	for each := range r.rowsOf(p, f.metrics()) {
+		if slices.Contains(each.values, nil) {
+			continue
+		}
+
+		d := dot{y: each.values[0].Mean, id: each.id}
 		if f.x == "" {
-			d.x, hasX = valueOf(f.against)
+			d.x = each.values[1].Mean
 		} else {
-			d.x, hasX = p.placeOn(sweptAxis(r.design, f.x)), true
+			d.x = p.placeOn(sweptAxis(r.design, f.x))
 		}
-		if hasX && hasY {
-			visit(d)
+		if each.run != nil {
+			d.run = each.run.Number + 1
 		}
-	}
-
-	if r.design.Scenario.Per == sim.PerMessage {
-		means := p.meansOfMessages(f.metrics())
-		for id := range means[f.metric.Name].All {
-			visitRow(dot{id: id}, valuesInRow(means, id))
-		}
-		return
-	}
-
-	for _, run := range p.Runs {
-		if r.design.Scenario.Per == sim.PerRun {
-			visitRow(dot{run: run.Number + 1}, func(m sim.Metric) (float64, bool) { return run.Value(m.Name) })
-		}
-		for id := range run.Rows[f.metric.Name].All {
-			visitRow(dot{run: run.Number + 1, id: id}, valuesInRow(run.Rows, id))
-		}
-	}
-}
-
-// meansOfMessages returns the rows of the messages, as means over the runs.
-func (p Summary) meansOfMessages(metrics []sim.Metric) sim.Rows {
-	rows := make(sim.Rows)
-	for _, m := range metrics {
-		for i, s := range p.perMessage(m) {
-			if s != nil {
-				rows[m.Name] = append(rows[m.Name], sim.Cell{ID: i + 1, Value: s.Mean})
-			}
-		}
-	}
-	return rows
-}
-
-// valuesInRow returns a function that looks up the values of one node or message.
-func valuesInRow(rows sim.Rows, id int) func(sim.Metric) (float64, bool) {
-	return func(m sim.Metric) (float64, bool) {
-		column := rows[m.Name]
-		k, found := slices.BinarySearchFunc(column, id, func(c sim.Cell, id int) int { return c.ID - id })
-		if !found {
-			return 0, false
-		}
-		return column[k].Value, true
+		visit(d)
 	}
 }
 

@@ -40,9 +40,9 @@ func (p Summary) series(c clock, m sim.Metric) (xs []float64, values []*Stat) {
 	case cycleClock:
 		return p.byCycle()
 	case messageClock:
-		values = p.perMessage(m)
-		for i := range values {
-			xs = append(xs, float64(i+1))
+		for _, each := range p.messageRows([]sim.Metric{m}) {
+			xs = append(xs, float64(each.id))
+			values = append(values, each.values[0])
 		}
 		return xs, values
 	}

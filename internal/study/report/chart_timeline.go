@@ -139,7 +139,9 @@ func (r *Report) timelineCaption(end float64) string {
 
 // countsPlot plots the numbers of affected and healthy members, averaged over the runs of a point. keys holds the
 // swept values of that point.
-func (f Figure) countsPlot(title string, keys []string, p Summary, affected, healthy string, end float64) render.Subplot {
+func (f Figure) countsPlot(
+	title string, keys []string, p Summary, affected, healthy string, end float64,
+) render.Subplot {
 	series := func(name, key string) render.Series {
 		s := render.Series{Name: f.legendName(name), Keys: slices.Concat(keys, []string{title})}
 		times, peaks := p.peaks(key, end)

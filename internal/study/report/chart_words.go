@@ -120,7 +120,7 @@ func (r *Report) omittedRowsText(f Figure, counted int) string {
 		case sim.PerRun:
 			all += len(p.Runs)
 		case sim.PerMessage:
-			all += p.Setup.Load.Count
+			all += p.measuredMessages()
 		default:
 			for _, run := range p.Runs {
 				all += run.Live

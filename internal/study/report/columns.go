@@ -95,13 +95,7 @@ func (r *Report) dispensableMetrics(main []string) []string {
 	slices.Reverse(fromRight)
 	kept := []string{"estimate", "true_value", r.design.Against.Metric.Name}
 
-	var figure Figure
-	if i := slices.IndexFunc(r.design.Swept, scenario.Axis.IsNumeric); i >= 0 {
-		figure.x = r.design.Swept[i].Name
-	}
-	if name := r.design.Scenario.Metric; name != "" {
-		figure.metric = scenario.MetricNamed(name)
-	}
+	figure := Figure{x: firstSweptNumber(r.design), metric: scenario.MetricNamed(r.design.Scenario.Metric)}
 	kept = append(kept, r.plottedMetric(figure).Name)
 
 	return slices.DeleteFunc(append(secondary, fromRight...), func(name string) bool {

@@ -8,14 +8,42 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/spread"
+	"gossip/internal/sim"
 )
 
-// A distribution has the values of one metric in the rows of one point.
+// A population has the values of one metric in some nodes or runs.
+type population struct {
+	values []float64 // the values, ascending
+	size   int       // the number of nodes or runs, including those without a value
+}
+
+// populationOf returns the values of a metric in the rows of a point.
+func (r *Report) populationOf(p Summary, m sim.Metric) (all population) {
+	for x := range r.rowsOf(p, []sim.Metric{m}) {
+		all.size++
+		if value := x.values[0]; value != nil {
+			all.values = append(all.values, value.Mean)
+		}
+	}
+
+	slices.Sort(all.values)
+	return all
+}
+
+// missing returns the number of nodes or runs without a value.
+func (p population) missing() int { return p.size - len(p.values) }
+
+// fractionUpTo returns the fraction of the nodes or runs whose value is at most x.
+func (p population) fractionUpTo(x float64) float64 {
+	count := sort.Search(len(p.values), func(i int) bool { return p.values[i] > x })
+	return float64(count) / float64(p.size)
+}
+
+// A distribution is the population of a point in a table. Its values have the unit of the heading.
 type distribution struct {
+	population
 	heading heading
 	of      *Summary
-	values  []float64 // the values, ascending
-	missing int       // the number of rows without a value
 }
 
 // A statistic is a number that describes a distribution.

@@ -15,9 +15,12 @@ import (
 
 // gapInRows replaces gapOf if the results have such rows. A run can lack a metric that some of its rows have.
 func (r *Report) gapInRows(p Summary, metric string) (g gap, hasGap bool) {
-	hasNoRow := func(run experiment.Run) bool { return !hasRowWith(run, metric) }
+	m := scenario.MetricNamed(metric)
+	end := p.inUnits(p.recordedLength())
+	hasNoRow := func(run experiment.Run) bool { return !hasRowWith(run, m, end) }
+
 	if empty := slices.IndexFunc(p.Runs, hasNoRow); empty >= 0 {
-		g.reason = r.whyNoRows(p, p.Runs[empty], scenario.MetricNamed(metric))
+		g.reason = r.whyNoRows(p, p.Runs[empty], m)
 		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return !hasNoRow(run) }) {
 			g.part = "runs"
 		}
@@ -25,17 +28,18 @@ func (r *Report) gapInRows(p Summary, metric string) (g gap, hasGap bool) {
 	}
 
 	for i := range p.Runs {
-		if reason := r.whySomeRowsLack(p, &p.Runs[i], metric); reason != "" {
+		if reason := r.whySomeRowsLack(p, &p.Runs[i], m); reason != "" {
 			return gap{reason: reason, part: string(r.rowKind()) + "s"}, true
 		}
 	}
 	return g, false
 }
 
-// hasRowWith reports whether some time, node or message of a run has a value of a metric.
-func hasRowWith(run experiment.Run, metric string) bool {
-	hasValue := func(point sim.Point) bool { return !math.IsNaN(point.Value) }
-	return len(run.Rows[metric]) > 0 || slices.ContainsFunc(run.Series[metric], hasValue)
+// hasRowWith reports whether some time, node or message of a run has a value of a metric. end is the end of the longest
+// run, after which no row shows a rate.
+func hasRowWith(run experiment.Run, m sim.Metric, end float64) bool {
+	isShown := func(point sim.Point) bool { return !math.IsNaN(point.Value) && (point.Time < end || !m.IsRate()) }
+	return len(run.Rows[m.Name]) > 0 || slices.ContainsFunc(run.Series[m.Name], isShown)
 }
 
 // whyNoRows returns the reason why no row of a run has a value of a metric.
@@ -44,16 +48,15 @@ func (r *Report) whyNoRows(p Summary, run experiment.Run, m sim.Metric) string {
 	case !has(run, m.Name):
 		return r.whyMissing(p, run, m)
 	case r.rowKind() == sim.PerTime && m.IsRate():
-		return "a rate needs some time after the warm-up, and the run ended before"
+		return "a rate needs some time, and the run ended at time 0 or during the warm-up"
 	}
 	return "it was measured only for the whole run"
 }
 
 // whySomeRowsLack returns the reason why only some nodes or messages of a run have a value of a metric. It returns ""
 // if all have one. Times need no reason: their values are absent before there is anything to measure, or after the end.
-func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, metric string) string {
-	m := scenario.MetricNamed(metric)
-	values := len(run.Rows[metric])
+func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m sim.Metric) string {
+	values := len(run.Rows[m.Name])
 
 	switch r.rowKind() {
 	case sim.PerNode:

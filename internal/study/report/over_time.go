@@ -53,8 +53,8 @@ func (p Summary) rowTimes(step time.Duration) (times []float64) {
 	return append(times, p.inUnits(at))
 }
 
-// overTime returns a metric at each of the ascending times, over the runs that have a value. An element is nil if no run
-// has one. A rate is the mean since the previous time. Another metric keeps its final value after the end of a run.
+// overTime returns a metric at each of the ascending times, over the runs that have a value. An element is nil if no
+// run has one. A rate is the mean since the previous time. Another metric keeps its final value after the end of a run.
 func (p Summary) overTime(m sim.Metric, times []float64) []*Stat {
 	stats := make([]*Stat, len(times))
 	previous := -1.0 // round 0 is the only first row that has a rate

@@ -98,16 +98,10 @@ func (r *Report) listOfRows(metrics []sim.Metric, hasUnits bool) *rowTable {
 func (r *Report) distributionsOf(m sim.Metric, points []*Summary) (all []distribution) {
 	in := r.scaleOf(m)
 	for _, p := range points {
-		d := distribution{heading: r.rowHeading(m, in), of: p}
-		for x := range r.rowsOf(*p, []sim.Metric{m}) {
-			if value := x.values[0]; value != nil {
-				d.values = append(d.values, value.Mean/in.factor)
-			} else {
-				d.missing++
-			}
+		d := distribution{population: r.populationOf(*p, m), heading: r.rowHeading(m, in), of: p}
+		for i := range d.values {
+			d.values[i] /= in.factor
 		}
-
-		slices.Sort(d.values)
 		all = append(all, d)
 	}
 	return all
@@ -167,9 +161,9 @@ func (r *Report) statisticsOf(all []distribution, percents ...int) []statistic {
 	}
 	statistics = append(statistics, locationStatistic("max", "maximum", slices.Max))
 
-	if slices.ContainsFunc(all, func(d distribution) bool { return d.missing > 0 }) {
+	if slices.ContainsFunc(all, func(d distribution) bool { return d.missing() > 0 }) {
 		title := fmt.Sprintf("%ss without a value", r.rowKind())
-		count := func(d distribution) string { return text.Thousands(d.missing) }
+		count := func(d distribution) string { return text.Thousands(d.missing()) }
 		statistics = append(statistics, statistic{"no value", title, count})
 	}
 	return statistics

@@ -144,7 +144,7 @@ func TestHistogram(t *testing.T) {
 		{[]float64{0.5, 0.5}, ""},
 		{nil, ""},
 	} {
-		d := distribution{values: c.values}
+		d := distribution{population: population{values: c.values}}
 		var bins []string
 		for _, bin := range histogramOf([]distribution{d}, "runs") {
 			bins = append(bins, bin.title+": "+bin.text(d))

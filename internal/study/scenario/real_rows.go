@@ -29,11 +29,13 @@ func IsPolled(m sim.Metric) bool {
 	return isInStatus || m.IsOfGraph() || slices.Contains(countsOfPackets, m.Name)
 }
 
+const simulateHint = "use gossip simulate, which takes the file with --scenario"
+
 func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }
 
-// minTick returns the value of sim.Request.MinTick for the runs of a point.
-func (w *Sweep) minTick(p Point, metrics []sim.Metric) time.Duration {
-	isPolled := w.isReal() && w.Scenario.Per == sim.PerTime && slices.ContainsFunc(metrics, IsPolled)
+// minTick returns the value of sim.Request.MinTick for a request to the runs of a point.
+func (w *Sweep) minTick(p Point, q sim.Request) time.Duration {
+	isPolled := w.isReal() && slices.ContainsFunc(q.RowMetrics(sim.PerTime), IsPolled)
 	if !isPolled || p.Learns() { // the results of learning have the test error of single cycles
 		return 0
 	}
@@ -50,18 +52,18 @@ func (w *Sweep) checkRealRows(metrics []sim.Metric) error {
 	}
 
 	for _, m := range metrics {
-		if reason := w.whyNotReal(m); reason != "" {
+		if reason := w.whyNotReal(m, w.Scenario.Per); reason != "" {
 			return problem.Usagef("--per %s: gossip run cannot measure %s, because %s", w.Scenario.Per, m.Name, reason).
-				WithHint("use gossip simulate, which takes the file with --scenario")
+				WithHint(simulateHint)
 		}
 	}
 	return nil
 }
 
 // whyNotReal returns the reason why real processes cannot give the rows of a metric at some point of the sweep. It
-// returns "" if they can, and for a simulation. Without --per it also returns "", because a note explains such a gap.
-func (w *Sweep) whyNotReal(m sim.Metric) string {
-	if !w.isReal() || w.Scenario.Per == "" {
+// returns "" if they can, and for a simulation. Without rows it also returns "", because a note explains such a gap.
+func (w *Sweep) whyNotReal(m sim.Metric, per sim.Per) string {
+	if !w.isReal() || per == "" {
 		return ""
 	}
 
@@ -69,7 +71,7 @@ func (w *Sweep) whyNotReal(m sim.Metric) string {
 		if !p.CanHave(m) {
 			continue
 		}
-		if reason := p.whyNotReal(m, w.Scenario.Per); reason != "" {
+		if reason := p.whyNotReal(m, per); reason != "" {
 			return reason
 		}
 	}

@@ -52,36 +52,63 @@ func (w *Sweep) setRequests() (err error) {
 	requested = appendNew(slices.Clip(requested), w.listingMetrics()...)
 
 	for _, p := range w.Points {
-		possible := slices.DeleteFunc(slices.Clone(requested), func(m sim.Metric) bool { return !p.CanHave(m) })
-		p.Setup.Request = sim.Request{Metrics: possible, Per: s.Per, MinTick: w.minTick(p, possible)}
+		p.Setup.Request = w.requestOf(p, requested, s.Per)
 	}
 	return nil
 }
 
-// findAgainst looks up the name of --against. A swept setting comes before a metric of the same name.
+// RequestCurves makes the runs record some metrics over time for a plot. The results get no rows from that.
+func (w *Sweep) RequestCurves(metrics []sim.Metric) error {
+	for _, m := range metrics {
+		if reason := w.whyNotReal(m, sim.PerTime); reason != "" {
+			return problem.Usagef("gossip run cannot plot %s over time, because %s", m.Name, reason).
+				WithHint(simulateHint)
+		}
+	}
+
+	for _, p := range w.Points {
+		requested := appendNew(slices.Clip(p.Setup.Request.Metrics), metrics...)
+		p.Setup.Request = w.requestOf(p, requested, sim.PerTime)
+	}
+	return nil
+}
+
+// requestOf returns the request for those of the metrics that the runs of a point can have.
+func (w *Sweep) requestOf(p Point, metrics []sim.Metric, per sim.Per) sim.Request {
+	possible := slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return !p.CanHave(m) })
+	q := sim.Request{Metrics: possible, Per: per}
+	q.MinTick = w.minTick(p, q)
+	return q
+}
+
+// findAgainst looks up the name of --against. A name such as degree can be both a swept setting and a metric. It then
+// means the metric if each time, node or message of --per has its own value of it, and otherwise the setting.
 func (w *Sweep) findAgainst() (Against, error) {
-	name := w.Scenario.against
+	s := w.Scenario
+	name := s.against
 	if name == "" {
 		return Against{}, nil
 	}
-	if axis, isSwept := w.sweptAxis(name); isSwept {
-		return Against{Setting: axis.Name}, nil
-	}
 
 	m, err := lookupMetric(name)
+	isPossible := err == nil && w.AnyPoint(func(p Point) bool { return p.CanHave(m) })
+	isInRows := isPossible && s.HasRows() && m.HasRows(s.Per)
+	if axis, isSwept := w.sweptAxis(name); isSwept && !isInRows {
+		return Against{Setting: axis.Name}, nil
+	}
 	if err == nil {
 		return Against{Metric: m}, w.checkMetric("--against", m)
 	}
 
 	isSetting := func(axis Axis) bool { return text.SameName(name, axis.Name) }
-	if slices.ContainsFunc(w.axes, isSetting) || w.Scenario.Flag(name) != nil {
+	if slices.ContainsFunc(w.axes, isSetting) || s.Flag(name) != nil {
 		return Against{}, problem.Usagef("--against %s: this setting has only one value", name).
 			WithHint("give it a list or a range, or name a metric")
 	}
 
 	var names []string
 	for _, axis := range w.Swept {
-		names = append(names, w.Scenario.AsTyped(axis.Name))
+		names = append(names, s.AsTyped(axis.Name))
 	}
 	names = append(names, MetricNames(sim.Metrics())...)
 	return Against{}, problem.Usagef("--against: %q is neither a swept setting nor a metric", name).
@@ -104,7 +131,8 @@ func (w *Sweep) namedMetrics() []sim.Metric {
 func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 	s := w.Scenario
 	if s.IsOn("every-run") {
-		return nil, problem.Usagef("--every-run and --per %s ask for different rows", s.Per).WithHint("omit one of them")
+		return nil, problem.Usagef("--every-run and --per %s ask for different rows", s.Per).
+			WithHint("omit one of them")
 	}
 	if w.Baseline != nil {
 		return nil, problem.Usagef("--baseline compares whole runs, and not the rows of --per %s", s.Per).
@@ -126,7 +154,7 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 	case s.Metrics == nil && s.Metric == "":
 		return appendNew(w.withRows(w.defaultRowMetrics()), named...), nil
 	}
-	return named, nil
+	return named, w.CheckMetrics() // without a valid name, the rows would have no column
 }
 
 // listingMetrics returns the metrics that the runs must add to RowMetrics, so that the rows include the nodes without a
@@ -151,12 +179,12 @@ func (w *Sweep) listingMetrics() (metrics []sim.Metric) {
 func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
 	return slices.DeleteFunc(metrics, func(m sim.Metric) bool {
 		isExpected := w.AnyPoint(func(p Point) bool { return p.Expects(m) })
-		return !isExpected || !m.HasRows(w.Scenario.Per) || w.whyNotReal(m) != ""
+		return !isExpected || !m.HasRows(w.Scenario.Per) || w.whyNotReal(m, w.Scenario.Per) != ""
 	})
 }
 
-// defaultRowMetrics returns the metrics of the rows if the user names none, most important first. The caller drops those
-// that do not apply.
+// defaultRowMetrics returns the metrics of the rows if the user names none, most important first. The caller drops
+// those that do not apply.
 func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 	hasOverlay := w.AnyPoint(func(p Point) bool {
 		return p.Setup.Protocol.HasOverlay() && !p.Setup.Protocol.Membership().FullView
