@@ -28,7 +28,7 @@ type Figure struct {
 	x string
 
 	clock clock          // what the x axis of a series counts
-	plots [][]sim.Metric // the metrics in each plot of a series, from top to bottom
+	plots [][]sim.Metric // the metrics in each plot, from top to bottom; nil unless it is a series or has several
 
 	names map[string]string // maps the default name of each curve to the name that the user gave it
 }
@@ -133,6 +133,10 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 		return r.distributionChart(f)
 	case scatterFigure:
 		return r.scatterChart(f)
+	}
+
+	if f.hasSeveralMetrics() {
+		return r.stackedSweepChart(f)
 	}
 	return r.sweepChart(f)
 }

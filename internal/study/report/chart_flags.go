@@ -30,6 +30,9 @@ func chooseByFlags(d *experiment.Design) (Figure, error) {
 	switch {
 	case per == "":
 		f.x = cmp.Or(f.x, firstSweptNumber(d))
+		if asked := askedMetrics(d); len(asked) > 1 && d.Against.Setting != "" {
+			f.plots = slices.Collect(slices.Chunk(asked, 1))
+		}
 	case per == sim.PerTime && hasAgainst:
 		f.kind = pathFigure
 	case hasAgainst:

@@ -38,19 +38,55 @@ func (r *Report) sweepChart(f Figure) (render.Chart, error) {
 	return c, nil
 }
 
+// stackedSweepChart has the sweepChart of each metric, above each other. It leaves out a metric without values.
+func (r *Report) stackedSweepChart(f Figure) (c render.Chart, _ error) {
+	var plots []render.Subplot
+	var shown []sim.Metric
+	for _, m := range slices.Concat(f.plots...) {
+		single := f
+		single.metric = m
+		single.names = nil // Figure.stack needs the default names
+		chart, err := r.sweepChart(single)
+		if err != nil {
+			continue
+		}
+
+		for i := range chart.Series {
+			chart.Series[i].Keys = append(chart.Series[i].Keys, m.Name)
+		}
+		plots = append(plots, render.Subplot{Y: &chart.Y, Series: chart.Series})
+		shown = append(shown, m)
+		c = chart
+	}
+	if plots == nil {
+		return c, r.noPointError(slices.Concat(f.plots...)...)
+	}
+
+	c.Title = text.Capitalized(r.seriesSubject(f)) + r.byText(f)
+	c.Caption = r.explainCurves(c.Series, shown...) + r.missedNodesText(shown)
+	f.stack(&c, plots, nil)
+	return c, nil
+}
+
+// byText returns the end of a title, which names the x axis.
+func (r *Report) byText(f Figure) string {
+	if f.against.Name == "" {
+		return ", by " + r.design.Scenario.Label(f.x)
+	}
+	label, _ := r.metricLabel(f.against)
+	return " against " + label
+}
+
 // chartAgainst returns a chart without curves, for the figure's metric against a setting or against another metric.
 func (r *Report) chartAgainst(f Figure) render.Chart {
 	c := render.Chart{Subtitle: r.subtitle(), Points: true, Keys: r.curveKeys(f.x), Y: r.metricAxis(f.metric)}
 	label, _ := r.metricLabel(f.metric)
+	c.Title = text.Capitalized(label) + r.byText(f)
 	if f.against.Name != "" {
-		xLabel, _ := r.metricLabel(f.against)
-		c.Title = text.Capitalized(label) + " against " + xLabel
 		c.X = r.metricAxis(f.against)
-		return c
+	} else {
+		c.X = r.settingAxis(sweptAxis(r.design, f.x))
 	}
-
-	c.Title = text.Capitalized(label) + ", by " + r.design.Scenario.Label(f.x)
-	c.X = r.settingAxis(sweptAxis(r.design, f.x))
 	return c
 }
 
@@ -96,8 +132,8 @@ func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
 func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
 	// Single rows nearly always include a small value, so their range alone says little.
 	mayBeLog := func(m sim.Metric) bool {
-		isShareOfNodes := m.Name == "coverage" || m.Name == "largest_component"
-		return decays(m) || (f.kind == sweepFigure && !isShareOfNodes)
+		isShare := slices.Contains([]string{"coverage", "largest_component", "clustering"}, m.Name)
+		return decays(m) || (f.kind == sweepFigure && !isShare)
 	}
 
 	xs, ys := coordinates(c.Series)

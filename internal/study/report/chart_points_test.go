@@ -55,6 +55,12 @@ func TestThePointsOfEachKindOfPlot(t *testing.T) {
 			curve,label,num_nodes,ldh,fraction_of_runs,low,high
 			1,3 nodes,3,2,1,,
 			2,4 nodes,4,3,1,,`},
+		"several metrics against a setting": {"line -n 2,3 --runs 1 --metrics ldh,path_length --against n", "", `
+			curve,label,metric,num_nodes,value,low,high
+			1,,ldh,2,1,,
+			1,,ldh,3,2,,
+			2,,path_length,2,1,,
+			2,,path_length,3,1.33333333333,,`},
 		"names on the x axis": {"star,line -n 4 --against topology", "", `
 			curve,label,topology,position,t_last,low,high
 			1,,star,1,1,1,1

@@ -119,6 +119,11 @@ func (r *Report) explainSeries(c clock, curves []render.Series, metrics []sim.Me
 	if c == runClock && slices.ContainsFunc(metrics, sim.Metric.IsRate) {
 		sentences = append(sentences, "A rate is the mean since the previous point.")
 	}
+	hasStream := r.design.AnyPoint(func(p scenario.Point) bool { return p.Setup.Load.Count > 1 })
+	isCoverage := func(m sim.Metric) bool { return m.Base() == "coverage" || m.Name == "residue" }
+	if c == runClock && hasStream && slices.ContainsFunc(metrics, isCoverage) {
+		sentences = append(sentences, "All messages that were published so far count.")
+	}
 	if c == runClock && slices.ContainsFunc(r.Points, func(p Summary) bool { return p.keepsLastValue(metrics) }) {
 		sentences = append(sentences, "A run that has ended keeps its last value.")
 	}

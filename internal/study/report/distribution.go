@@ -93,48 +93,80 @@ func digitsToTell(least, most float64) int {
 	return max(usual, int(shared)+ofDifference)
 }
 
-// histogramOf returns a statistic for each bin of a histogram, which counts the values in it. All distributions get the
-// same bins, and there are none if all values are equal. rows says what the values belong to, such as "nodes".
-func histogramOf(all []distribution, rows string) (bins []statistic) {
+// histogramOf returns a statistic for each bin of a histogram, which counts the values in it. rows says what the values
+// belong to, such as "nodes".
+func histogramOf(all []distribution, rows string) (counts []statistic) {
+	bins, hasBins := binsOf(all)
+	if !hasBins {
+		return nil
+	}
+
+	preposition := " in "
+	if bins.areSingleValues() {
+		preposition = " with "
+	}
+	for bin := bins.first; bin <= bins.last; bin++ {
+		count := func(d distribution) string {
+			start := sort.Search(len(d.values), func(i int) bool { return bins.of(d.values[i]) >= bin })
+			end := sort.Search(len(d.values), func(i int) bool { return bins.of(d.values[i]) > bin })
+			return text.Thousands(end - start)
+		}
+		counts = append(counts, statistic{title: rows + preposition + bins.title(bin), text: count})
+	}
+	return counts
+}
+
+// A binning divides a range of values into bins of one width. Bin k begins at k times the width.
+type binning struct {
+	width       float64
+	first, last float64 // the numbers of the first and the last bin
+	areWhole    bool    // all values are whole numbers
+	digits      int     // the significant digits of an edge
+}
+
+// edgeRounding is a tolerance, in bins. A value such as 0.3 is on the edge of a bin, although 0.3/0.1 is less than 3.
+const edgeRounding = 1e-6
+
+// binsOf returns the bins that some distributions share. There are none if all values are equal.
+func binsOf(all []distribution) (b binning, hasBins bool) {
 	least, most := math.Inf(1), math.Inf(-1)
-	areWhole := true
+	b.areWhole = true
 	for _, d := range all {
 		if len(d.values) > 0 {
 			least, most = min(least, d.values[0]), max(most, d.values[len(d.values)-1])
 		}
-		areWhole = areWhole && !slices.ContainsFunc(d.values, func(x float64) bool { return x != math.Trunc(x) })
+		b.areWhole = b.areWhole && !slices.ContainsFunc(d.values, func(x float64) bool { return x != math.Trunc(x) })
 	}
 	hasRange := least < most && !math.IsInf(most-least, 0) && !NearlyEqual(least, most)
 	if !hasRange {
-		return nil
+		return b, false
 	}
 
-	width := binWidth(most-least, areWhole)
-	const rounding = 1e-6 // in bins; a value such as 0.3 is on the edge of a bin, although 0.3/0.1 is less than 3
-	binOf := func(x float64) float64 { return math.Floor(x/width + rounding) }
-	last := binOf(most)
-	if !areWhole { // the last bin includes its upper edge, so that a coverage of 1 gets no bin from 1 to 1.1
-		last = math.Ceil(most/width-rounding) - 1
+	b.width = binWidth(most-least, b.areWhole)
+	b.digits = digitsToTell(least, most) + 1
+	b.first = math.Floor(least/b.width + edgeRounding)
+	b.last = math.Floor(most/b.width + edgeRounding)
+	if !b.areWhole { // the last bin includes its upper edge, so that a coverage of 1 gets no bin from 1 to 1.1
+		b.last = math.Ceil(most/b.width-edgeRounding) - 1
 	}
+	return b, true
+}
 
-	digits := digitsToTell(least, most) + 1
-	for bin := binOf(least); bin <= last; bin++ {
-		from, to := withDigits(bin*width, digits), withDigits((bin+1)*width, digits)
-		title := fmt.Sprintf("%s in [%s, %s)", rows, from, to)
-		switch {
-		case areWhole && width == 1:
-			title = rows + " with " + from
-		case !areWhole && bin == last:
-			title = fmt.Sprintf("%s in [%s, %s]", rows, from, to)
-		}
+// of returns the number of the bin that has a value.
+func (b binning) of(x float64) float64 { return min(math.Floor(x/b.width+edgeRounding), b.last) }
 
-		bins = append(bins, statistic{title: title, text: func(d distribution) string {
-			start := sort.Search(len(d.values), func(i int) bool { return min(binOf(d.values[i]), last) >= bin })
-			end := sort.Search(len(d.values), func(i int) bool { return min(binOf(d.values[i]), last) > bin })
-			return text.Thousands(end - start)
-		}})
+func (b binning) areSingleValues() bool { return b.areWhole && b.width == 1 }
+
+// title returns the range of a bin, or its only value.
+func (b binning) title(bin float64) string {
+	from, to := withDigits(bin*b.width, b.digits), withDigits((bin+1)*b.width, b.digits)
+	switch {
+	case b.areSingleValues():
+		return from
+	case !b.areWhole && bin == b.last:
+		return fmt.Sprintf("[%s, %s]", from, to)
 	}
-	return bins
+	return fmt.Sprintf("[%s, %s)", from, to)
 }
 
 // binWidth returns the least round width that divides a range into few enough bins.

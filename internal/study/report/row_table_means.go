@@ -46,7 +46,8 @@ func (r *Report) layoutsOfMeans(metrics []sim.Metric) (tables []*rowTable) {
 	return append(tables, r.tableOfMeans(apart, metrics, true), r.tableOfMeans(apart, metrics, false))
 }
 
-// canShareRows reports whether the points have the same messages, or were all sampled at the multiples of one step.
+// canShareRows reports whether the points have the same messages, or have similar lengths and were all sampled
+// at the multiples of one step.
 func (r *Report) canShareRows(points []*Summary) bool {
 	if r.rowKind() == sim.PerMessage {
 		return !slices.ContainsFunc(points, func(p *Summary) bool {
@@ -55,10 +56,16 @@ func (r *Report) canShareRows(points []*Summary) bool {
 		})
 	}
 
-	step := longestStep(points)
+	const maxLengthRatio = 8 // a run that is much shorter than the longest would be over after a row or two
+	step, longest := longestStep(points), 0.0
+	for _, p := range points {
+		longest = max(longest, p.inUnits(p.recordedLength()))
+	}
+
 	return !slices.ContainsFunc(points, func(p *Summary) bool {
 		multiple := step / p.inUnits(p.step())
-		return !NearlyEqual(multiple, math.Round(multiple))
+		isTooShort := longest > maxLines*step && maxLengthRatio*p.inUnits(p.recordedLength()) < longest
+		return isTooShort || !NearlyEqual(multiple, math.Round(multiple))
 	})
 }
 
@@ -105,10 +112,12 @@ func sharedTimeRows(points []*Summary, metrics []sim.Metric, factor int) []row {
 	var ofPoints [][]row
 	for _, p := range points {
 		rows := p.timeRows(metrics, times)
-		isUnknownLater := p.Ends[trace.Expired] > 0
 		end := length(p)
-		for _, x := range rows {
-			if isUnknownLater && x.time > end {
+		for i, x := range rows {
+			// An aggregation would have gone on converging, so only the first row after its end has its last values.
+			isAfterLimit := p.Ends[trace.Expired] > 0 && x.time > end
+			isAfterLastRow := p.Aggregates() && i > 0 && rows[i-1].time >= end
+			if isAfterLimit || isAfterLastRow {
 				clear(x.values)
 			}
 		}
@@ -172,7 +181,7 @@ func withoutRepeats(rows []row) (kept []row) {
 
 // tableOfMeans returns the table for one excerpt of all points, or for an excerpt of each point.
 func (r *Report) tableOfMeans(excerpts []excerpt, metrics []sim.Metric, hasIntervals bool) *rowTable {
-	t := &rowTable{keys: []heading{{name: "message"}}, shortening: r.shorteningOf(excerpts)}
+	t := &rowTable{keys: []heading{{name: "message"}}, shortening: r.shorteningOf(excerpts, metrics)}
 	if r.rowKind() == sim.PerTime {
 		t.keys = []heading{{name: "time", unit: r.unitOf("time")}}
 	}
@@ -233,11 +242,14 @@ func meanCell(mean *Stat, in scale, hasInterval bool) string {
 }
 
 // shorteningOf returns the value of rowTable.shortening.
-func (r *Report) shorteningOf(excerpts []excerpt) string {
+func (r *Report) shorteningOf(excerpts []excerpt, metrics []sim.Metric) string {
 	isThinned := slices.ContainsFunc(excerpts, func(e excerpt) bool { return e.isThinned })
 	omitsRepeats := slices.ContainsFunc(excerpts, func(e excerpt) bool { return e.omitsRepeats })
+	hasRates := r.rowKind() == sim.PerTime && slices.ContainsFunc(metrics, sim.Metric.IsRate)
 
 	switch {
+	case isThinned && hasRates:
+		return "Each rate is the mean since the row above"
 	case isThinned && omitsRepeats:
 		return fmt.Sprintf("Only some %ss are shown, and no repeated rows", r.rowKind())
 	case isThinned:

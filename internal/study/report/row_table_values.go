@@ -34,6 +34,10 @@ func (r *Report) layoutsOfValues(metrics []sim.Metric) []*rowTable {
 		r.statisticsAcross(columns, 50),
 	}
 
+	if related := r.meansAgainst(metrics); related != nil {
+		tables = slices.Insert(tables, 0, related)
+	}
+
 	subject := text.Count(count, "run")
 	if r.rowKind() == sim.PerNode {
 		subject = fmt.Sprintf("%s of %s", text.Count(count, "node"), text.Count(r.Made, "run"))

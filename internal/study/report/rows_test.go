@@ -97,7 +97,20 @@ func TestALongTableHasALongerStep(t *testing.T) {
 	got := textBelowHead(t, reportOf(t, designOf(t, flags)))
 	assert.Contains(t, got, "TIME [s]|COVERAGE|PAYLOAD_MESSAGES [packets/s]\n"+
 		"0|0.009901|-\n0.05|0.05941|120\n0.1|0.1089|100\n")
-	assert.Contains(t, got, "\n1|1|80\n\nOnly some times are shown; -o csv has all rows.\n")
+	assert.Contains(t, got, "\n1|1|80\n\nEach rate is the mean since the row above; -o csv has all rows.\n")
+}
+
+func TestNodesAreSummedUpByTheValueOfAgainst(t *testing.T) {
+	const star = "star -n 20 --protocol dedup --latency 10ms --from 2 "
+	r := reportOf(t, designOf(t, star+"--per node --metrics t --against hop"))
+	const want = "HOP|NODES|T [s]\n0|2|0\n1|2|0.01\n2|36|0.02\n\n" +
+		"The table sums up 40 nodes of 2 runs; -o csv has all rows.\n"
+	assert.Equal(t, want, textBelowHead(t, r))
+}
+
+func TestRunsOfVeryDifferentLengthsHaveTheirOwnSteps(t *testing.T) {
+	r := reportOf(t, designOf(t, "line -n 3,101 --protocol dedup --synchronous --per time --metrics coverage"))
+	assert.Contains(t, textBelowHead(t, r), "NUM_NODES|TIME [rounds]|COVERAGE\n3|0|0.3333\n3|1|0.6667\n3|2|1\n101|0|")
 }
 
 func TestConstantStretchesTakeTwoLines(t *testing.T) {

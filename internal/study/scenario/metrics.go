@@ -34,6 +34,10 @@ func (w *Sweep) CheckMetrics() error {
 	if w.Scenario.Metric == "" {
 		return nil
 	}
+	if strings.Contains(w.Scenario.Metric, ",") {
+		return problem.Usagef("--metric takes one name").
+			WithHint("to plot several, use --metrics with --per time or --against SETTING")
+	}
 	m, err := lookupMetric(w.Scenario.Metric)
 	if err != nil {
 		return problem.Usagef("--metric: %v", err)
