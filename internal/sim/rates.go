@@ -33,25 +33,33 @@ func (m Metric) isBuiltInAmong(names []string) bool {
 	return !m.isOfPlugin() && slices.Contains(names, m.Name)
 }
 
-// countOf returns the count since the start on which a rate is based, and the divisor that turns its increase during
-// the elapsed time into the rate. r has the metrics as they are now.
-func (s *simulation) countOf(m Metric, r *Result, elapsed time.Duration) (total, divisor float64) {
-	t := &s.tally
-	nodeTimeIn := func(unit time.Duration) float64 { return float64(s.liveAmong()) * float64(elapsed) / float64(unit) }
+// liveSenders returns the number of live nodes by which a rate is divided. It is 1 if the rate is not per node.
+func (s *simulation) liveSenders(m Metric) int {
+	switch {
+	case m.Name == "traffic":
+		_, live := s.measuredAudience()
+		return live
+	case m.isBuiltInAmong(totalsOfTraffic):
+		return 1
+	}
+	return s.liveAmong()
+}
 
+// countOf returns the count since the start on which a rate is based, and the rate's unit of time. r has the metrics as
+// they are now.
+func (s *simulation) countOf(m Metric, r *Result) (total float64, unit time.Duration) {
+	t := &s.tally
 	switch m.Name {
 	case "traffic":
-		_, live := s.measuredAudience()
-		return float64(t.payload.packets - t.sentByOutsiders), float64(live) * s.inUnits(float64(elapsed))
+		return float64(t.payload.packets - t.sentByOutsiders), s.timeUnit()
 	case "sent_bytes":
-		bytes := t.payload.bytes + t.control.bytes + t.membership.bytes - t.warmupMembers.bytes
-		return float64(bytes), nodeTimeIn(s.timeUnit())
+		return float64(t.payload.bytes + t.control.bytes + t.membership.bytes - t.warmupMembers.bytes), s.timeUnit()
 	case "member_load":
-		return float64(t.membership.packets - t.warmupMembers.packets), nodeTimeIn(s.cfg.Protocol.Period())
+		return float64(t.membership.packets - t.warmupMembers.packets), s.cfg.Protocol.Period()
 	case "member_bytes":
-		return float64(t.membership.bytes - t.warmupMembers.bytes), nodeTimeIn(s.cfg.Protocol.Period())
+		return float64(t.membership.bytes - t.warmupMembers.bytes), s.cfg.Protocol.Period()
 	case "member_bandwidth":
-		return float64(t.membership.systemBytes - t.warmupMembers.systemBytes), nodeTimeIn(time.Second)
+		return float64(t.membership.systemBytes - t.warmupMembers.systemBytes), time.Second
 	}
-	return r.valueOrNaN(m.Name), s.inUnits(float64(elapsed))
+	return r.valueOrNaN(m.Name), s.timeUnit()
 }

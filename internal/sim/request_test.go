@@ -130,6 +130,33 @@ func TestTheTrafficOfAMembershipIsUnknownAfterTheEnd(t *testing.T) {
 	assert.Equal(t, Curve{{0, 1}, {10, 1}}, r.Series["view_accuracy"])
 }
 
+func TestARatePerNodeCountsTheNodesThatWereLiveInItsInterval(t *testing.T) {
+	for fault, nodeSeconds := range map[string]float64{
+		"crash 3..10 at 2s": 10, "crash 3..10 at 1250ms": 4, "join 3..10 at 2s": 10, "join 3..10 at 1250ms": 10,
+	} {
+		cfg := withFaults(t, over(t, "swim", "hybrid", ""), topology.Full, 10, 1, fault)
+		cfg.Until = 3 * time.Second
+		cfg.Request = asking(t, PerTime, "member_load", "member_messages")
+		series := run(t, cfg).Series
+
+		assert.InDelta(t, series["member_messages"].Mean(1, 2)/nodeSeconds, series["member_load"].Mean(1, 2), 1e-9, fault)
+	}
+}
+
+func TestRatesBeginAtTheEndOfTheWarmup(t *testing.T) {
+	for _, published := range []time.Duration{2 * time.Second, 2500 * ms} {
+		cfg := withFaults(t, over(t, "swim", "hybrid", ""), topology.Full, 10, 1)
+		cfg.Messages = []Message{{Origin: 1}, {At: published, Origin: 1}}
+		cfg.Warmup, cfg.Until = 1, 5*time.Second
+		cfg.Request = asking(t, PerTime, "member_load", "messages")
+		r := run(t, cfg)
+
+		begin := published.Seconds()
+		assert.True(t, math.IsNaN(r.Series["member_load"].At(begin-0.001)), published)
+		assert.InDelta(t, r.valueOrNaN("messages"), r.Series["messages"].Mean(begin, 5)*(5-begin), 1e-9, published)
+	}
+}
+
 func TestMeasuringDoesNotUseUpRandomNumbers(t *testing.T) {
 	var drawn []uint64
 	user := scripted{

@@ -131,6 +131,7 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 			s.serveClient(e.to, int(e.index))
 		case e.from == fromTimeline:
 			s.batches.flush()
+			s.sampler.countLiveTime()
 			s.faults.apply(&s.cfg.Faults[e.index])
 		case e.from == fromClock:
 			if end := s.endCycle(); end != "" {

@@ -1,52 +1,32 @@
 package sim
 
-import (
-	"math"
-	"slices"
-	"time"
-)
+import "time"
 
 // sampler records metrics over time, for Result.Series. It takes each sample between two events, instead of having
 // events of its own, so it neither changes nor prolongs the run.
 type sampler struct {
-	sim    *simulation
-	curves []sampledCurve
+	Sampling
+	sim *simulation
 
-	tick     Tick
-	isSparse bool  // only the cycles of IsMeasuredCycle are sampled
 	next     int64 // the time of the next sample, in ns; never if nothing is sampled
-	previous int64 // the time of the previous sample, in ns
-}
+	previous int64 // the time at which the current interval of the rates began, in ns
 
-// sampledCurve is the curve of a metric while it is recorded.
-type sampledCurve struct {
-	metric  Metric
-	measure part
-	curve   Curve
-	total   float64 // for a rate, its total at the previous sample
+	// lived[i] is how long the senders of the rate Curves[i] were live from previous until livedUntil. It is the sum over
+	// these senders, in ns.
+	lived      []float64
+	livedUntil int64
 }
 
 func (p *sampler) prepare(s *simulation) {
-	cfg := &s.cfg
-	*p = sampler{sim: s, next: never}
-
-	metrics := cfg.Request.RowMetrics(PerTime)
-	testError, _ := LookupMetric("test_error")
-	if s.learning.on && !slices.Contains(metrics, testError) { // the results of learning always have this curve
-		p.isSparse = len(metrics) == 0
-		metrics = append(metrics, testError)
-	}
-	if len(metrics) == 0 {
+	*p = sampler{Sampling: NewSampling(s.cfg), sim: s, next: never}
+	if len(p.Curves) == 0 {
 		return
 	}
 
-	for _, m := range metrics {
-		p.curves = append(p.curves, sampledCurve{metric: m, measure: partOf(m)})
-	}
-	p.tick = cfg.Request.Tick(cfg.Protocol, cfg.Network, cfg.Rounds.Synchronous)
 	p.next = 0
-	if cfg.Rounds.Synchronous {
-		p.previous = -s.rounds.length // round 0 has its own traffic, like any other round
+	p.lived = make([]float64, len(p.Curves))
+	if s.cfg.Rounds.Synchronous {
+		p.beginInterval(-s.rounds.length) // round 0 has its own traffic, like any other round
 	}
 }
 
@@ -64,86 +44,73 @@ func (p *sampler) sample() {
 	s.now = p.next
 
 	var r Result
-	for _, c := range p.curves {
-		if _, isSet := r.Value(c.metric.Name); !isSet { // the part of an earlier metric may have set it
-			c.measure(s, &r)
+	for _, c := range p.Curves {
+		if _, isSet := r.Value(c.Metric.Name); !isSet { // the part of an earlier metric may have set it
+			measure := partOf(c.Metric)
+			measure(s, &r)
 		}
 	}
 	p.record(&r)
 
 	s.now = now
 	*s.nodeRandom = random // a user's protocol may draw random numbers to measure a node
-	p.advance()
-}
-
-// advance moves p.next to the time of the next sample.
-func (p *sampler) advance() {
-	if !p.isSparse {
-		p.next = int64(p.tick.After(time.Duration(p.next)))
-		return
-	}
-
-	cycle := int(p.next/int64(p.tick)) + 1
-	for !IsMeasuredCycle(cycle) {
-		cycle++
-	}
-	p.next = int64(cycle) * int64(p.tick)
+	p.next = int64(p.After(time.Duration(p.next)))
 }
 
 // record adds the current values to the curves. r has the metrics as they are now.
 func (p *sampler) record(r *Result) {
 	s := p.sim
-	for i := range p.curves {
-		c := &p.curves[i]
+	p.countLiveTime()
+
+	for i := range p.Curves {
+		c := &p.Curves[i]
 		switch {
-		case !c.metric.IsRate():
-			c.curve.Add(s.inUnits(float64(s.now)), r.valueOrNaN(c.metric.Name))
-		case s.now > p.previous:
-			c.curve.Add(s.inUnits(float64(p.previous)), p.takeRate(c, r))
+		case !c.Metric.IsRate():
+			c.Curve.Add(s.inUnits(float64(s.now)), r.valueOrNaN(c.Metric.Name))
+		case s.now > p.previous && !s.tally.warmingUp:
+			// A node that has just started sends a burst of packets, so it counts as live for the whole interval.
+			livedByCurrent := float64(s.liveSenders(c.Metric)) * float64(s.now-p.previous)
+			lived := max(p.lived[i], livedByCurrent)
+
+			total, unit := s.countOf(c.Metric, r)
+			c.AddRate(s.inUnits(float64(p.previous)), total, lived/float64(unit))
 		}
 	}
-	p.previous = s.now
+	p.beginInterval(s.now)
 }
 
-// takeRate returns the rate of a metric since the previous sample, and notes its total for the next sample.
-func (p *sampler) takeRate(c *sampledCurve, r *Result) float64 {
+// beginInterval lets the next interval of the rates begin at a time.
+func (p *sampler) beginInterval(at int64) {
+	p.previous = at
+	p.livedUntil = at
+	clear(p.lived)
+}
+
+// countLiveTime brings p.lived up to date. In continuous time, it must be called before each fault. In rounds, faults
+// precede all traffic of their round, so only the nodes that are live at its end count.
+func (p *sampler) countLiveTime() {
 	s := p.sim
-	if s.tally.warmingUp {
-		return math.NaN()
+	for i, c := range p.Curves {
+		if c.Metric.IsRate() {
+			lived := float64(s.liveSenders(c.Metric)) * float64(s.now-p.livedUntil)
+			p.lived[i] += float64(lived) // the conversion prevents a fused multiply-add
+		}
 	}
+	p.livedUntil = s.now
+}
 
-	elapsed := time.Duration(s.now - p.previous)
-	total, divisor := s.countOf(c.metric, r, elapsed)
-	increase := total - c.total
-	c.total = total
-
-	if divisor == 0 { // no node is live
-		return math.NaN()
+// endWarmup lets the rates begin now, because the tally has dropped its earlier counts. A round counts as a whole.
+func (p *sampler) endWarmup() {
+	if !p.sim.cfg.Rounds.Synchronous {
+		p.beginInterval(p.sim.now)
 	}
-	return increase / divisor
 }
 
 // finish ends the curves, and adds them to the result. r has the metrics at the end of the run.
 func (p *sampler) finish(r *Result) {
-	if len(p.curves) == 0 {
-		return
-	}
-	s := p.sim
-	p.record(r)
-
-	// Nodes that have nothing left to do would have sent nothing after the end. Of other nodes we cannot tell.
-	laterRate := math.NaN()
-	if s.isAtRest() {
-		laterRate = 0
-	}
-
-	for _, c := range p.curves {
-		if c.metric.IsRate() {
-			c.curve.Finish(r.Time, laterRate)
-		} else {
-			c.curve.Finish(r.Time, r.valueOrNaN(c.metric.Name))
-		}
-		r.SetCurve(c.metric.Name, c.curve)
+	if len(p.Curves) > 0 {
+		p.record(r)
+		p.Finish(r, r.Time, p.sim.isAtRest())
 	}
 }
 

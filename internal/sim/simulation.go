@@ -279,6 +279,7 @@ func (s *simulation) publish(i uint32, index int) {
 	if s.tally.warmingUp && index >= s.cfg.Warmup { // this is the first message after the warm-up messages
 		s.batches.flush()
 		s.tally.resetCounts()
+		s.sampler.endWarmup()
 	}
 
 	s.tally.published++

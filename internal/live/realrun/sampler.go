@@ -16,13 +16,10 @@ import (
 // sampler polls the nodes during a run, and records metrics over time for Result.Series. A time at which the nodes were
 // too slow to answer gets no value, because their answers would describe a later time.
 type sampler struct {
+	sim.Sampling
 	run    *processes
 	poller *poller
-	curves []sampledCurve
-
-	tick     sim.Tick
-	isSparse bool          // only the cycles of sim.IsMeasuredCycle are sampled
-	limit    time.Duration // the time of the last sample; 0 if the length of the run is not known beforehand
+	limit  time.Duration // the time of the last sample; 0 if the length of the run is not known beforehand
 
 	interrupt context.CancelFunc // makes the goroutine end after the sample that it is taking
 	ended     chan struct{}      // closed when the goroutine has ended; until then, it owns the poller and the curves
@@ -31,18 +28,11 @@ type sampler struct {
 	reports  []nodeReport  // the reports of the latest sample
 }
 
-// sampledCurve is the curve of a metric while it is recorded.
-type sampledCurve struct {
-	metric sim.Metric
-	curve  sim.Curve
-	total  float64 // the total of a rate at the previous sample
-}
-
 // startClock sets time 0 of the run, and starts the sampler if the run needs one.
 func (p *processes) startClock(ctx context.Context, start time.Time) {
 	p.start = start
 	s := newSampler(p)
-	if len(s.curves) == 0 {
+	if len(s.Curves) == 0 {
 		return
 	}
 
@@ -56,29 +46,14 @@ func (p *processes) startClock(ctx context.Context, start time.Time) {
 }
 
 func newSampler(p *processes) *sampler {
-	s := &sampler{
-		run:    p,
-		poller: newPoller(p),
-		tick:   p.Request.Tick(p.Protocol, p.Network, false),
-		ended:  make(chan struct{}),
-	}
-	if p.RunsIdle() && p.Protocol.Info().SpreadsMessages() {
-		s.limit = p.Until
-	}
+	s := &sampler{Sampling: sim.NewSampling(p.Config), run: p, poller: newPoller(p), ended: make(chan struct{})}
+	s.Curves = slices.DeleteFunc(s.Curves, func(c sim.SampledCurve) bool { return !scenario.IsPolled(c.Metric) })
 
-	metrics := p.Request.RowMetrics(sim.PerTime)
-	if p.Protocol.Info().Learns() {
+	switch info := p.Protocol.Info(); {
+	case info.Learns():
 		s.limit = cmp.Or(p.Until, sim.DefaultLearningCycles*sim.RoundLength(p.Protocol))
-		s.isSparse = len(metrics) == 0
-		if testError := scenario.MetricNamed("test_error"); !slices.Contains(metrics, testError) {
-			metrics = append(metrics, testError) // the results of learning always have this curve
-		}
-	}
-
-	for _, m := range metrics {
-		if scenario.IsPolled(m) {
-			s.curves = append(s.curves, sampledCurve{metric: m})
-		}
+	case info.SpreadsMessages() && p.RunsIdle():
+		s.limit = p.Until
 	}
 	return s
 }
@@ -88,7 +63,7 @@ func (s *sampler) sampleWhile(ctx, running context.Context) {
 	at := time.Duration(0)
 	if s.run.Protocol.Info().Learns() {
 		s.record(0, s.run.untrainedErrors())
-		at = s.after(0)
+		at = s.next(0)
 	}
 
 	for !s.isComplete() && wait.Sleep(running, at-time.Since(s.run.start)) {
@@ -96,40 +71,31 @@ func (s *sampler) sampleWhile(ctx, running context.Context) {
 		if !s.isLate(at) {
 			r = s.sample(ctx, at)
 		}
-		if s.isLate(at) && !s.isSparse { // a learning curve prefers a late value to a gap
+		if s.isLate(at) && !s.IsSparse { // a learning curve prefers a late value to a gap
 			r = new(sim.Result)
 		}
 
 		s.record(at, r)
-		at = s.after(at)
+		at = s.next(at)
 	}
 }
 
 // isComplete reports whether the sample at the limit has been taken.
 func (s *sampler) isComplete() bool { return s.limit > 0 && s.previous == s.limit }
 
-// after returns the time of the first sample that is later than a time.
-func (s *sampler) after(at time.Duration) time.Duration {
-	next := s.tick.After(at)
-	if s.isSparse {
-		cycle := at/time.Duration(s.tick) + 1
-		for !sim.IsMeasuredCycle(int(cycle)) {
-			cycle++
-		}
-		next = cycle * time.Duration(s.tick)
-	}
-
+// next returns the time of the sample that follows the one at a time.
+func (s *sampler) next(at time.Duration) time.Duration {
 	if s.limit > 0 {
-		return min(next, s.limit)
+		return min(s.After(at), s.limit)
 	}
-	return next
+	return s.After(at)
 }
 
 // isLate reports whether a whole step has passed since the time of a sample. The last sample is never late, because it
 // stands for the end of the run.
 func (s *sampler) isLate(at time.Duration) bool {
 	isLast := s.limit > 0 && at == s.limit
-	return !isLast && time.Since(s.run.start)-at > s.tick.Step(at)
+	return !isLast && time.Since(s.run.start)-at > s.Tick.Step(at)
 }
 
 // sample asks the nodes, and returns the metrics as they are now. at is the current time.
@@ -157,19 +123,18 @@ func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
 
 // record adds the values of a sample to the curves.
 func (s *sampler) record(at time.Duration, r *sim.Result) {
-	for i := range s.curves {
-		c := &s.curves[i]
-		value, exists := r.Value(c.metric.Name)
+	for i := range s.Curves {
+		c := &s.Curves[i]
+		value, exists := r.Value(c.Metric.Name)
 		if !exists {
 			value = math.NaN()
 		}
 
 		switch {
-		case !c.metric.IsRate():
-			c.curve.Add(inSeconds(at), value)
+		case !c.Metric.IsRate():
+			c.Curve.Add(inSeconds(at), value)
 		case at > s.previous: // the total at time 0 is 0
-			c.curve.Add(inSeconds(s.previous), (value-c.total)/inSeconds(at-s.previous))
-			c.total = value
+			c.AddRate(inSeconds(s.previous), value, inSeconds(at-s.previous))
 		}
 	}
 	s.previous = at
@@ -196,21 +161,7 @@ func (s *sampler) finish(ctx context.Context, r *sim.Result) {
 		s.record(end, s.sample(ctx, end))
 	}
 
-	// Nodes that have nothing left to do would have sent nothing after the end. Of other nodes we cannot tell.
-	laterRate := math.NaN()
-	if s.isAtRest() {
-		laterRate = 0
-	}
-
-	end := inSeconds(s.previous)
-	for _, c := range s.curves {
-		if c.metric.IsRate() {
-			c.curve.Finish(end, laterRate)
-		} else {
-			c.curve.Finish(end, c.curve.At(end))
-		}
-		r.SetCurve(c.metric.Name, c.curve)
-	}
+	s.Finish(r, inSeconds(s.previous), s.isAtRest())
 	r.SetEarlyTestError(sim.RoundLength(s.run.Protocol), time.Second)
 }
 

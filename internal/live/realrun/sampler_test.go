@@ -19,7 +19,8 @@ import (
 
 func TestAMissedSampleLeavesAGap(t *testing.T) {
 	q := requestOf(sim.PerTime, "estimate messages")
-	s := &sampler{curves: []sampledCurve{{metric: q.Metrics[0]}, {metric: q.Metrics[1]}}}
+	s := new(sampler)
+	s.Curves = []sim.SampledCurve{{Metric: q.Metrics[0]}, {Metric: q.Metrics[1]}}
 	for i, value := range []float64{0, 10, math.NaN(), 30, 50} {
 		var r sim.Result
 		r.Set("estimate", value)
@@ -27,7 +28,7 @@ func TestAMissedSampleLeavesAGap(t *testing.T) {
 		s.record(time.Duration(i)*500*time.Millisecond, &r)
 	}
 
-	estimate, rate := s.curves[0].curve, s.curves[1].curve
+	estimate, rate := s.Curves[0].Curve, s.Curves[1].Curve
 	assert.InDelta(t, 10, estimate.At(0.5), 0)
 	assert.True(t, math.IsNaN(estimate.At(1)))
 	assert.InDelta(t, 30, estimate.At(1.5), 0)
