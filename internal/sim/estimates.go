@@ -22,10 +22,11 @@ type estimates struct {
 	roundLength int64 // in ns
 	rounds      int   // the number of rounds that are over
 
-	varianceEvery     int     // the number of rounds between two computations of the variance
-	firstVariance     float64 // the variance of the estimates at the start
-	lastVariance      float64 // the latest variance that noteVariance has recorded
-	lastVarianceRound int     // the round of lastVariance
+	varianceEvery      int     // the number of rounds between two computations of the variance
+	firstVariance      float64 // the variance of the estimates at the start, or after the latest join
+	firstVarianceRound int     // the round of firstVariance
+	lastVariance       float64 // the latest variance that noteVariance has recorded
+	lastVarianceRound  int     // the round of lastVariance
 }
 
 // minVarianceFactor is the fraction of the first variance below which rounding errors dominate.
@@ -51,9 +52,7 @@ func (e *estimates) prepare(s *simulation) {
 		}
 	}
 	e.setTruth(s)
-
-	e.firstVariance = e.variance(s)
-	e.lastVariance = e.firstVariance
+	e.resetVariance(s)
 }
 
 // isMedian reports whether the protocol computes a median.
@@ -95,7 +94,8 @@ func (e *estimates) setTruth(s *simulation) {
 	}
 }
 
-// addNewcomers changes the true result for nodes that have just joined.
+// addNewcomers changes the true result for nodes that have just joined. Their inputs raise the variance, so its decline
+// is measured anew.
 func (e *estimates) addNewcomers(s *simulation, ids []int) {
 	if !e.aggregates {
 		return
@@ -104,6 +104,15 @@ func (e *estimates) addNewcomers(s *simulation, ids []int) {
 		e.addInput(s, id-1)
 	}
 	e.setTruth(s)
+	e.resetVariance(s)
+}
+
+// resetVariance makes the current variance the one with which variance_factor begins.
+func (e *estimates) resetVariance(s *simulation) {
+	e.firstVariance = e.variance(s)
+	e.firstVarianceRound = e.rounds
+	e.lastVariance = e.firstVariance
+	e.lastVarianceRound = e.rounds
 }
 
 // endRound is called after each round. It returns the reason to end the run, or "" if the run goes on.
@@ -229,8 +238,8 @@ func (s *simulation) setEstimateMetrics(r *Result) {
 
 	e := new(s.estimates) // a copy, because a sample must not change what noteVariance records
 	e.noteVariance(s)
-	if e.lastVarianceRound > 0 && e.firstVariance > 0 {
-		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(e.lastVarianceRound)))
+	if rounds := e.lastVarianceRound - e.firstVarianceRound; rounds > 0 && e.firstVariance > 0 {
+		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(rounds)))
 	}
 
 	r.Set("relative_error", e.maxRelativeError(s))

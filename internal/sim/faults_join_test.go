@@ -113,3 +113,17 @@ func TestTheTrueResultIncludesTheNodesThatHaveJoined(t *testing.T) {
 		}
 	}
 }
+
+func TestTheVarianceFactorBeginsAtTheLastJoin(t *testing.T) {
+	factorWith := func(faults ...string) float64 {
+		cfg := withFaults(t, over(t, "static", "averaging", ""), "full", 500, 1, faults...)
+		cfg.Messages, cfg.Network, cfg.Error = nil, link.Settings{}, 1e-6
+		cfg.Rounds.Synchronous = true
+		_, value := runWithJoins(t, cfg)
+		return value("variance_factor")
+	}
+
+	usual := factorWith()
+	assert.InDelta(t, usual, factorWith("join 2..500 at 10s"), 0.03)
+	assert.InDelta(t, usual, factorWith("join 251..500 at 10s"), 0.03)
+}

@@ -145,11 +145,11 @@ var metrics = [...]Metric{
 	{"estimate", "value", "estimate", jelasity, aggregation,
 		"aggregation: a node's estimate of true_value"},
 	{"true_value", "value", "true value", jelasity, aggregation,
-		"aggregation: the true mean, sum or median of the values that the nodes have at the start; a median, and " +
-			"a mean with liars, is that of the honest nodes' values"},
+		"aggregation: the true mean, sum or median of the values with which the nodes start or join; a median, " +
+			"and a mean with liars, is that of the honest nodes' values"},
 	{"variance_factor", "ratio", "variance factor per round", jelasity, aggregation.simulated(),
 		"aggregation: factor by which the variance of the estimates is multiplied in each round, as a " +
-			"geometric mean over the rounds; lower is faster"},
+			"geometric mean over the rounds since the start or the last join; lower is faster"},
 	{"relative_error", "ratio", "maximum relative error", "Kempe et al. 2003", aggregation,
 		"aggregation: maximum difference between a live node's final estimate and the true mean or median, " +
 			"divided by that, or by the largest absolute value if that is near 0; a median, and a mean with " +
