@@ -29,9 +29,11 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 		faultsEnded <- err
 	}()
 
+	// The nodes are measured at the limit, because ending the faults early undoes them.
 	reports := p.sampler.awaitLimit()
 	p.setTestErrors(&real.Result, reports)
 	p.setSentBytes(&real.Result, reports)
+	_ = p.setNodeValues(ctx, &real.Result, reports, changesUntil(p.Faults, p.sampler.limit)) // ctx is checked below
 
 	endFaults()
 	p.expired = true // learning never becomes quiet, so the run always ends at its time limit

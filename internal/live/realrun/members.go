@@ -5,48 +5,11 @@ import (
 	"time"
 
 	"gossip/internal/base/wait"
-	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 )
-
-// measureGraph sets the metrics of the graph that the live nodes and their peers form. applied is as for peerGraph.
-func (p *processes) measureGraph(ctx context.Context, r *sim.Result, applied fault.Timeline) error {
-	graph, err := p.peerGraph(ctx, applied)
-	if err != nil {
-		return err
-	}
-	return r.SetGraphMetrics(ctx, p.Config, graph)
-}
-
-// peerGraph returns the live nodes and their peers. applied has the changes that faults have made so far.
-func (p *processes) peerGraph(ctx context.Context, applied fault.Timeline) (*sim.PeerGraph, error) {
-	var live []int
-	if !p.Protocol.HasMembership() { // the topology has the peers, even those of a paused node, which cannot reply
-		for _, node := range p.nodes {
-			if p.running.Alive(node.ID) {
-				live = append(live, node.ID)
-			}
-		}
-		return sim.NewPeerGraph(live, p.Graph.NeighborIDs, applied), nil
-	}
-
-	nodes, err := p.running.Nodes(ctx)
-	if err != nil {
-		return nil, err
-	}
-
-	peers := make(map[int][]int)
-	for _, node := range nodes {
-		if node.State != cluster.NodeDead {
-			live = append(live, node.ID)
-			peers[node.ID] = node.Peers
-		}
-	}
-	return sim.NewPeerGraph(live, func(id int) []int { return peers[id] }, applied), nil
-}
 
 // crashToDetect returns the crash whose detection gossip compare measures: the last eighth of the nodes crash. It
 // returns nil unless the membership has a full view, because only such a membership detects every crash.

@@ -76,17 +76,19 @@ func (l *poller) close() {
 	}
 }
 
-// outagesAt returns the IDs of the nodes that are down at a time, and of those that are paused. It follows the plan
-// instead of the processes, so that no question is on its way to a node when a pause begins.
-func outagesAt(line fault.Timeline, at time.Duration) (down, paused map[int]bool) {
+// changesUntil returns the changes that faults make up to a time, including that time.
+func changesUntil(line fault.Timeline, at time.Duration) fault.Timeline {
+	return slices.DeleteFunc(slices.Clone(line), func(c fault.Change) bool { return c.At > at })
+}
+
+// outagesAfter returns the IDs of the nodes that are down after some changes, and of those that are paused. It follows
+// the plan instead of the processes, so that no question is on its way to a node when a pause begins.
+func outagesAfter(applied fault.Timeline) (down, paused map[int]bool) {
 	type pause struct{ node, fault int }
 	pauses := make(map[pause]bool)
 	down = make(map[int]bool)
 
-	for _, c := range line {
-		if c.At > at {
-			break
-		}
+	for _, c := range applied {
 		for _, id := range c.Nodes {
 			switch c.Kind {
 			case fault.Down:

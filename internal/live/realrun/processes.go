@@ -246,19 +246,17 @@ func (p *processes) measureRoundTrips(ctx context.Context) (roundTrips []time.Du
 
 // collectMetrics queries the nodes after the workload, and adds the metrics and the traces to the outcome.
 func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err error) {
+	if p.Protocol.Info().Learns() { // the last sample has all its metrics
+		return nil
+	}
 	if err := p.collectNodeValues(ctx, &real.Result); err != nil {
 		return err
-	}
-	if p.MeasuresGraph() {
-		if err := p.measureGraph(ctx, &real.Result, p.Faults); err != nil {
-			return err
-		}
 	}
 	if len(p.Messages) == 0 {
 		return nil
 	}
 
-	// traceAll resumes paused nodes, so it must come after measureGraph.
+	// traceAll resumes paused nodes, so it must come after collectNodeValues.
 	real.messages, err = p.traceAll(ctx, real.accepted)
 	if err != nil {
 		return err

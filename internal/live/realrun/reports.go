@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/model/fault"
 	"gossip/internal/real/client"
 	"gossip/internal/sim"
 )
@@ -48,25 +49,47 @@ func (p *processes) askAll(ctx context.Context) (reports []nodeReport, _ error) 
 	return reports, nil
 }
 
-// collectNodeValues sets the metrics that every kind of run takes from the final reports of the nodes.
+// collectNodeValues asks the nodes for their final reports, and passes them to setNodeValues.
 func (p *processes) collectNodeValues(ctx context.Context, r *sim.Result) error {
 	reports, err := p.askAll(ctx)
 	if err != nil {
 		return err
 	}
 
-	down := make(map[int]bool)
-	for _, node := range p.nodes {
-		if !p.running.Alive(node.ID) {
-			down[node.ID] = true
-		}
-	}
-	p.setViewAccuracy(r, reports, down)
-	p.setMeasurements(r, reports)
 	if p.Signed && len(p.Messages) > 0 {
 		p.setRejected(r, reports)
 	}
-	return nil
+	return p.setNodeValues(ctx, r, reports, p.Faults)
+}
+
+// setNodeValues sets the metrics that every kind of run takes from the reports. applied has the changes that faults had
+// made by the time of the reports. setNodeValues fails only if the context ends.
+func (p *processes) setNodeValues(ctx context.Context, r *sim.Result, reports []nodeReport,
+	applied fault.Timeline) error {
+	down, _ := outagesAfter(applied)
+	p.setViewAccuracy(r, reports, down)
+	p.setMeasurements(r, reports)
+	if !p.MeasuresGraph() {
+		return nil
+	}
+	return r.SetGraphMetrics(ctx, p.Config, p.peerGraph(reports, down, applied))
+}
+
+// peerGraph returns the live nodes and their peers. down has the IDs of the nodes that are not live, and applied has the
+// changes that faults have made so far.
+func (p *processes) peerGraph(reports []nodeReport, down map[int]bool, applied fault.Timeline) *sim.PeerGraph {
+	live := slices.DeleteFunc(slices.Collect(p.Graph.IDs()), func(id int) bool { return down[id] })
+	if !p.Protocol.HasMembership() { // the topology has the peers, even those of a paused node, which cannot reply
+		return sim.NewPeerGraph(live, p.Graph.NeighborIDs, applied)
+	}
+
+	peers := make(map[int][]int)
+	for _, n := range reports {
+		for _, peer := range n.Peers {
+			peers[n.Node] = append(peers[n.Node], peer.ID)
+		}
+	}
+	return sim.NewPeerGraph(live, func(id int) []int { return peers[id] }, applied)
 }
 
 // valuesOf yields the ID and the value of each honest node that has a value, and that the metrics count.

@@ -134,6 +134,15 @@ func TestACrashSplitsALineOfRealNodes(t *testing.T) {
 	assert.InDelta(t, 2, r.Series["components"].At(math.Inf(1)), 0)
 }
 
+func TestALearningRunHasTheGraphOfItsTimeLimit(t *testing.T) {
+	t.Parallel()
+	const flags = "line -n 3 --protocol learning --param interval=50ms --until 200ms --metrics components"
+
+	for fault, want := range map[string]float64{"partition 1 from 1h": 1, "partition 1 for 1h": 2, "crash 2 for 1h": 2} {
+		assert.InDelta(t, want, metricOf(t, runReal(t, flags, "--fault", fault), "components"), 0, fault)
+	}
+}
+
 func TestTheTotalOfAnIdleRunHasAllThatWasSampled(t *testing.T) {
 	t.Parallel()
 	r := runReal(t, "line -n 2 --protocol antientropy --param interval=10ms --param max_interval=10ms "+

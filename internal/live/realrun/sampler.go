@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gossip/internal/base/wait"
-	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -101,7 +100,8 @@ func (s *sampler) isLate(at time.Duration) bool {
 // sample asks the nodes, and returns the metrics as they are now. at is the current time.
 func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
 	p := s.run
-	down, paused := outagesAt(p.Faults, at)
+	applied := changesUntil(p.Faults, at)
+	down, paused := outagesAfter(applied)
 	s.reports = s.poller.poll(ctx, func(id int) bool { return !down[id] && !paused[id] })
 
 	r := new(sim.Result)
@@ -109,15 +109,9 @@ func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
 		p.setEstimates(r, s.reports)
 	}
 	p.setTestErrors(r, s.reports)
-	p.setViewAccuracy(r, s.reports, down)
-	p.setMeasurements(r, s.reports)
 	p.setTraffic(r, s.reports, 1) // the rate of traffic is not per message
 	p.setSentBytes(r, s.reports)
-
-	if slices.ContainsFunc(p.Request.Metrics, sim.Metric.IsOfGraph) {
-		applied := slices.DeleteFunc(slices.Clone(p.Faults), func(c fault.Change) bool { return c.At > at })
-		_ = p.measureGraph(ctx, r, applied) // after an error, this sample has no value
-	}
+	_ = p.setNodeValues(ctx, r, s.reports, applied) // the run checks its context
 	return r
 }
 

@@ -48,7 +48,7 @@ func TestOutagesFollowThePlan(t *testing.T) {
 		{At: 4, Kind: fault.Up, Number: 2, Nodes: []int{3}},
 	}
 	for at, want := range [][2][]int{{nil, nil}, {nil, {1, 2, 3}}, {nil, {2, 3}}, {{3}, {2}}, {nil, {2}}} {
-		down, paused := outagesAt(line, time.Duration(at))
+		down, paused := outagesAfter(changesUntil(line, time.Duration(at)))
 		assert.Equal(t, want, [2][]int{slices.Sorted(maps.Keys(down)), slices.Sorted(maps.Keys(paused))}, at)
 	}
 }
@@ -76,5 +76,28 @@ func TestViewAccuracyOfReports(t *testing.T) {
 		var r sim.Result
 		p.setViewAccuracy(&r, reports, map[int]bool{3: true})
 		assert.Equal(t, want, r.Rows["view_accuracy"], membership)
+	}
+}
+
+// A sample must not read the record of the network, which the faults change at the same time. So the run has none here.
+func TestTheGraphOfASampleComesFromTheReports(t *testing.T) {
+	graph, err := topology.Generate(topology.Spec{Kind: "full", N: 4})
+	require.NoError(t, err)
+	reports := make([]nodeReport, 2) // node 3 is paused, and node 4 is down
+	for i, peers := range [][]int{{2, 3, 4}, {1}} {
+		reports[i].Node = i + 1
+		for _, peer := range peers {
+			reports[i].Peers = append(reports[i].Peers, wire.PeerStatus{Peer: wire.Peer{ID: peer}})
+		}
+	}
+
+	for membership, want := range map[string]sim.Column{"static": column(2, 2, 2), "hyparview": column(2, 1, 0)} {
+		protocol, err := catalog.NewProtocolOver(membership, "rumor", nil)
+		require.NoError(t, err)
+		p := &processes{Config: sim.Config{Graph: graph, Protocol: protocol, Request: requestOf(sim.PerNode, "degree")}}
+
+		var r sim.Result
+		require.NoError(t, r.SetGraphMetrics(t.Context(), p.Config, p.peerGraph(reports, map[int]bool{4: true}, nil)))
+		assert.Equal(t, want, r.Rows["degree"], membership)
 	}
 }
