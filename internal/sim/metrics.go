@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
 )
 
 // Metric is a number that describes a run.
@@ -33,17 +34,31 @@ func LookupMetric(name string) (Metric, bool) {
 
 // listedMetric returns the element of Metrics with this name.
 func listedMetric(name string) (Metric, bool) {
-	hasName := func(m Metric) bool { return m.Name == name }
-	if i := slices.IndexFunc(metrics[:], hasName); i >= 0 && !IsUsersMetric(name) {
+	if i, isOwn := positions[name]; isOwn && !IsUsersMetric(name) {
 		return metrics[i], true
 	}
 
 	ofPlugins := pluginMetrics()
-	if i := slices.IndexFunc(ofPlugins, hasName); i >= 0 {
+	if i := slices.IndexFunc(ofPlugins, func(m Metric) bool { return m.Name == name }); i >= 0 {
 		return ofPlugins[i], true
 	}
 	return Metric{}, false
 }
+
+// isListedMetric reports whether Metrics has a metric with this name. It is much faster than listedMetric.
+func isListedMetric(name string) bool {
+	_, isOwn := positions[name]
+	return isOwn || catalog.HasMetric(name)
+}
+
+// positions has the position of each element of the variable metrics, by its name.
+var positions = func() map[string]int {
+	byName := make(map[string]int, len(metrics))
+	for i, m := range metrics {
+		byName[m.Name] = i
+	}
+	return byName
+}()
 
 // The values of Metric.Source.
 const (

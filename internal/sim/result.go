@@ -37,10 +37,8 @@ type Result struct {
 // Value returns the value of a metric, and whether the run has it. For example, a run without full coverage has no
 // t_100.
 func (r *Result) Value(name string) (float64, bool) {
-	for i := range metrics {
-		if metrics[i].Name == name && !IsUsersMetric(name) {
-			return r.values[i], r.measured[i]
-		}
+	if i, isOwn := positions[name]; isOwn && !IsUsersMetric(name) {
+		return r.values[i], r.measured[i]
 	}
 	value, measured := r.others[name]
 	return value, measured
@@ -71,8 +69,8 @@ func (r *Result) Values(yield func(Metric, float64) bool) {
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(r.others)) {
-		m, found := LookupMetric(name)
-		isStatistic := found && m.Base() != name
+		m, found := statisticMetric(name)
+		isStatistic := found && !isListedMetric(name)
 		if isStatistic && !yield(m, r.others[name]) {
 			return
 		}
@@ -85,7 +83,7 @@ func (r *Result) Set(name string, value float64) {
 		return
 	}
 
-	if i := slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name }); i >= 0 {
+	if i, isOwn := positions[name]; isOwn {
 		r.values[i] = value
 		r.measured[i] = true
 		return

@@ -70,7 +70,10 @@ func (r *Result) setNodeValue(q Request, name string, nodes iter.Seq2[int, float
 	}
 
 	for _, m := range q.Metrics {
-		if _, isSet := r.Value(m.Name); m.Base() == name && !isSet {
+		if m.Base() != name {
+			continue
+		}
+		if _, isSet := r.Value(m.Name); !isSet {
 			r.SetByName(m.Name, m.statistic().of(values, len(values)))
 		}
 	}

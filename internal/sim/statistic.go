@@ -38,10 +38,7 @@ func statisticMetric(name string) (_ Metric, found bool) {
 // that Metrics lists, it returns the metric's own name.
 func (m Metric) Base() string {
 	cut := strings.LastIndexByte(m.Name, '_')
-	if cut < 0 || !statistic(m.Name[cut+1:]).isValid() {
-		return m.Name
-	}
-	if _, isListed := listedMetric(m.Name); isListed {
+	if cut < 0 || !statistic(m.Name[cut+1:]).isValid() || isListedMetric(m.Name) {
 		return m.Name
 	}
 	return m.Name[:cut]
@@ -86,9 +83,11 @@ func (s statistic) words() string {
 
 // percent returns the percentage of a percentile.
 func (s statistic) percent() (_ int, isPercentile bool) {
-	percent, _ := strconv.Atoi(string(s))
-	isPlain := strconv.Itoa(percent) == string(s)
-	return percent, isPlain && percent >= 1 && percent <= 100
+	if s == "" || s[0] < '1' || s[0] > '9' { // Atoi accepts "+5" and "05", and is slow to fail
+		return 0, false
+	}
+	percent, err := strconv.Atoi(string(s))
+	return percent, err == nil && percent <= 100
 }
 
 // of computes the statistic, and may reorder the values. The result is NaN if there is none.

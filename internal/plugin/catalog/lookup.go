@@ -84,6 +84,14 @@ func ProtocolsWith(paramName string) (names []string) {
 	return names
 }
 
+// HasMetric reports whether any protocol or membership declares a metric.
+func HasMetric(name string) bool {
+	hasName := func(m gossip.Metric) bool { return m.Name == name }
+	ofMembership := func(info gossip.MembershipInfo) bool { return slices.ContainsFunc(info.Metrics, hasName) }
+	ofProtocol := func(info gossip.ProtocolInfo) bool { return info.HasMetric(name) }
+	return slices.ContainsFunc(protocols, ofProtocol) || slices.ContainsFunc(Memberships(), ofMembership)
+}
+
 // AddedProtocolWithMetric returns the name of the user's protocol that declares a metric, or "" if there is none.
 func AddedProtocolWithMetric(metric string) string {
 	for i := range protocols {
