@@ -64,9 +64,9 @@ func drawSettings(t *rapid.T, info gossip.ProtocolInfo) []string {
 	words := strings.Fields(strings.Join(append(flags, until), " "))
 	for range rapid.IntRange(0, 3).Draw(t, "faults") {
 		kind := oneOf("crash %s", "pause %s", "partition %s", "cut %s -> rest", "slow %s by 10", "drop %s",
-			"corrupt %s", "reset %s")
+			"corrupt %s", "reset %s", "join %s")
 		text := fmt.Sprintf(kind, oneOf("1", "2", "2..4", "30%")) + oneOf("", " at "+oneOf(times...))
-		if kind != "reset %s" {
+		if kind != "reset %s" && kind != "join %s" {
 			text += oneOf("", " for "+oneOf(times...))
 		}
 		words = append(words, "--fault", oneOf(text, text, text, "churn 20% every "+times[1]+" for "+times[len(times)-1]))

@@ -15,7 +15,7 @@ import (
 )
 
 // forDrawnRuns checks a property for runs of every protocol with random settings.
-func forDrawnRuns(t *testing.T, check func(*rapid.T, *Design, sim.Config)) {
+func forDrawnRuns(t *testing.T, check func(*rapid.T, sim.Config)) {
 	for _, info := range catalog.Protocols() {
 		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
 			words := append(drawSettings(t, info), "--metrics", "all")
@@ -27,25 +27,51 @@ func forDrawnRuns(t *testing.T, check func(*rapid.T, *Design, sim.Config)) {
 
 			cfg, err := d.Points[0].Setup.Config(d.Scenario.Seed.Value)
 			require.NoError(t, err)
-			check(t, d, cfg)
+			check(t, cfg)
 		}))
 	}
+}
+
+func mustRun(t *rapid.T, cfg sim.Config) sim.Result {
+	r, err := sim.Run(t.Context(), cfg)
+	require.NoError(t, err)
+	return r
 }
 
 func hashedRun(t *rapid.T, cfg sim.Config) (sim.Result, string) {
 	hasher := sim.NewHasher(cfg)
 	cfg.Observer = hasher
-	r, err := sim.Run(t.Context(), cfg)
-	require.NoError(t, err)
+	r := mustRun(t, cfg)
 	return r, hasher.Hex()
 }
 
+// timeUnitOf returns the unit of the times in the result of a run.
+func timeUnitOf(cfg sim.Config) time.Duration {
+	if cfg.Rounds.Synchronous {
+		return sim.RoundLength(cfg.Protocol)
+	}
+	return time.Second
+}
+
+// minTickFor returns the Request.MinTick for a run of some length. A short test cannot afford thousands of samples.
+func minTickFor(length time.Duration) time.Duration {
+	const samplesOfShortTest = 10
+	if testing.Short() {
+		return length / samplesOfShortTest
+	}
+	return 0
+}
+
 func TestARequestChangesNoRun(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, _ *Design, cfg sim.Config) {
-		cfg.Request.Per = rapid.SampledFrom([]sim.Per{sim.PerTime, sim.PerTime, sim.PerNode, sim.PerMessage}).Draw(t, "per")
-		asked, askedHash := hashedRun(t, cfg)
+	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
+		request := cfg.Request
 		cfg.Request = sim.Request{}
 		plain, plainHash := hashedRun(t, cfg)
+
+		request.Per = rapid.SampledFrom([]sim.Per{sim.PerTime, sim.PerTime, sim.PerNode, sim.PerMessage}).Draw(t, "per")
+		request.MinTick = minTickFor(time.Duration(plain.Time * float64(timeUnitOf(cfg))))
+		cfg.Request = request
+		asked, askedHash := hashedRun(t, cfg)
 
 		require.Equal(t, plainHash, askedHash)
 		require.Equal(t, plain.End, asked.End)
@@ -57,29 +83,28 @@ func TestARequestChangesNoRun(t *testing.T) {
 }
 
 func TestASampleIsWhatARunThatEndsThenReports(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, _ *Design, cfg sim.Config) {
-		cfg.Request.Per = sim.PerTime
-		whole, _ := hashedRun(t, cfg)
+	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
+		unit := timeUnitOf(cfg)
+		length := time.Duration(mustRun(t, cfg).Time * float64(unit))
+		cfg.Request.Per, cfg.Request.MinTick = sim.PerTime, minTickFor(length)
+		whole := mustRun(t, cfg)
+		sampled := cfg.Request.RowMetrics(sim.PerTime)
 
-		unit := time.Second
-		if cfg.Rounds.Synchronous {
-			unit = sim.RoundLength(cfg.Protocol)
-		}
-		length := time.Duration(whole.Time * float64(unit))
 		step := cfg.Request.Tick(cfg.Protocol, cfg.Network, cfg.Rounds.Synchronous).Step(length)
 		if length < 2*step {
 			return
 		}
 
-		honest := cfg.Byzantine()
+		byzantine := cfg.Byzantine()
 		cfg.Until = step * time.Duration(rapid.Int64Range(1, int64(length/step)-1).Draw(t, "steps"))
-		short, _ := hashedRun(t, cfg)
+		cfg.Request.Per = ""
+		short := mustRun(t, cfg)
 		at := float64(cfg.Until) / float64(unit)
-		if short.Time != at || !slices.Equal(honest, cfg.Byzantine()) {
+		if short.Time != at || !slices.Equal(byzantine, cfg.Byzantine()) {
 			return // the limit has changed when the run ends, or which nodes count
 		}
 
-		for _, m := range cfg.Request.RowMetrics(sim.PerTime) {
+		for _, m := range sampled {
 			want, exists := short.Value(m.Name)
 			got := whole.Series[m.Name].At(at)
 			switch {
@@ -94,7 +119,7 @@ func TestASampleIsWhatARunThatEndsThenReports(t *testing.T) {
 }
 
 func TestRowsAddUpToTheMetrics(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, _ *Design, cfg sim.Config) {
+	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
 		requireMean := func(r sim.Result, name string) {
 			want, exists := r.Value(name)
 			if !exists {
@@ -108,13 +133,13 @@ func TestRowsAddUpToTheMetrics(t *testing.T) {
 		}
 
 		cfg.Request.Per = sim.PerNode
-		nodes, _ := hashedRun(t, cfg)
+		nodes := mustRun(t, cfg)
 		for _, name := range []string{"coverage", "duplicates", "sent_bytes", "estimate", "test_error", "in_degree"} {
 			requireMean(nodes, name)
 		}
 
 		cfg.Request.Per = sim.PerMessage
-		messages, _ := hashedRun(t, cfg)
+		messages := mustRun(t, cfg)
 		for _, name := range []string{"coverage", "duplicates", "traffic", "t_avg", "t_last", "t_50", "t"} {
 			requireMean(messages, name)
 		}
