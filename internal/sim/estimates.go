@@ -52,7 +52,7 @@ func (e *estimates) prepare(s *simulation) {
 		}
 	}
 	e.setTruth(s)
-	e.resetVariance(s)
+	e.resetVariance(s, 0)
 }
 
 // isMedian reports whether the protocol computes a median.
@@ -104,15 +104,15 @@ func (e *estimates) addNewcomers(s *simulation, ids []int) {
 		e.addInput(s, id-1)
 	}
 	e.setTruth(s)
-	e.resetVariance(s)
+	e.resetVariance(s, int(s.now/e.roundLength)) // e.rounds may lack a round that ends at this very time
 }
 
-// resetVariance makes the current variance the one with which variance_factor begins.
-func (e *estimates) resetVariance(s *simulation) {
+// resetVariance makes variance_factor begin with the current variance, as that of a round.
+func (e *estimates) resetVariance(s *simulation, round int) {
 	e.firstVariance = e.variance(s)
-	e.firstVarianceRound = e.rounds
+	e.firstVarianceRound = round
 	e.lastVariance = e.firstVariance
-	e.lastVarianceRound = e.rounds
+	e.lastVarianceRound = round
 }
 
 // endRound is called after each round. It returns the reason to end the run, or "" if the run goes on.
@@ -145,7 +145,7 @@ func (e *estimates) endRound(s *simulation) trace.End {
 // noteVariance updates lastVariance, at most once per round. The updates end once lastVariance is so small that
 // rounding errors dominate.
 func (e *estimates) noteVariance(s *simulation) {
-	if e.lastVarianceRound == e.rounds || e.lastVariance <= minVarianceFactor*e.firstVariance {
+	if e.lastVarianceRound >= e.rounds || e.lastVariance <= minVarianceFactor*e.firstVariance {
 		return
 	}
 	if v := e.variance(s); v > 0 {

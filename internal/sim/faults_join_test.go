@@ -124,6 +124,12 @@ func TestTheVarianceFactorBeginsAtTheLastJoin(t *testing.T) {
 	}
 
 	usual := factorWith()
-	assert.InDelta(t, usual, factorWith("join 2..500 at 10s"), 0.03)
-	assert.InDelta(t, usual, factorWith("join 251..500 at 10s"), 0.03)
+	assert.InDelta(t, usual, factorWith("join 2..500 at 10s"), 0.02)
+	assert.InDelta(t, usual, factorWith("join 251..500 at 10s"), 0.02)
+}
+
+func TestTheCycleThatEndsAtAJoinHasNoVarianceFactor(t *testing.T) {
+	cfg := withFaults(t, over(t, "static", "pushsum", ""), "full", 10, 1, "join 6..10 at 3s")
+	cfg.Messages, cfg.Until = nil, 3*time.Second+ms
+	requireFigures(t, figures{"variance_factor": noValue}, run(t, cfg))
 }
