@@ -17,7 +17,7 @@ type details struct {
 // messageDetails counts the copies of one message.
 type messageDetails struct {
 	sent            int64 // the copies that were sent
-	sentByOutsiders int64 // those among them that a node outside the audience has sent
+	sentByOutsiders int64 // the copies that a node outside the audience has sent
 
 	arrived       []int32 // the copies that arrived at each node since its start; nil before the first one
 	arrivedAtDead int     // the copies that arrived at nodes that have crashed since

@@ -35,7 +35,7 @@ func TestNamesOfStatistics(t *testing.T) {
 		assert.Equal(t, base, m.Base())
 	}
 
-	for _, name := range []string{"t_0", "t_101", "t_05", "t_+5", "t_", "_max", "max", "rmr_max", "t_max_max", "t_90_sd"} {
+	for name := range strings.FieldsSeq("t_0 t_101 t_05 t_+5 t_5x t_ _max max rmr_max t_max_max t_90_sd") {
 		_, found := LookupMetric(name)
 		assert.False(t, found, name)
 	}
@@ -43,7 +43,8 @@ func TestNamesOfStatistics(t *testing.T) {
 
 func TestValuesOfNodesByHand(t *testing.T) {
 	cfg := onALine(t, "dedup")
-	cfg.Request = asking(t, PerNode, "t", "hop", "traffic", "load", "t_max", "t_sd", "t_40", "t_41", "hop_95", "load_min")
+	cfg.Request = asking(t, PerNode, "t", "hop", "traffic", "load",
+		"t_max", "t_sd", "t_40", "t_41", "hop_95", "load_min")
 	r := run(t, cfg)
 
 	assert.Equal(t, Rows{
@@ -99,7 +100,8 @@ func TestCurvesByHand(t *testing.T) {
 	cfg.Request = asking(t, PerTime, "coverage", "messages", "t_last")
 	series := run(t, cfg).Series
 
-	assert.Equal(t, Curve{{0, 0.2}, {0.01, 0.4}, {0.02, 0.6}, {0.025, 0.5}, {0.03, 0.75}, {0.04, 1}}, series["coverage"])
+	coverage := Curve{{0, 0.2}, {0.01, 0.4}, {0.02, 0.6}, {0.025, 0.5}, {0.03, 0.75}, {0.04, 1}}
+	assert.Equal(t, coverage, series["coverage"])
 	assert.InDelta(t, 100, series["messages"].Mean(0, 0.04), 1e-9, "4 packets in 40 ms")
 	assert.InDelta(t, 100, series["messages"].Mean(0.01, 0.02), 1e-9)
 	assert.Zero(t, series["messages"].At(1), "the nodes are at rest")
@@ -139,7 +141,8 @@ func TestARatePerNodeCountsTheNodesThatWereLiveInItsInterval(t *testing.T) {
 		cfg.Request = asking(t, PerTime, "member_load", "member_messages")
 		series := run(t, cfg).Series
 
-		assert.InDelta(t, series["member_messages"].Mean(1, 2)/nodeSeconds, series["member_load"].Mean(1, 2), 1e-9, fault)
+		packets := series["member_messages"].Mean(1, 2)
+		assert.InDelta(t, packets/nodeSeconds, series["member_load"].Mean(1, 2), 1e-9, fault)
 	}
 }
 

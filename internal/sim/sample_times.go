@@ -69,8 +69,8 @@ func (t Tick) After(at time.Duration) time.Duration {
 }
 
 // IsMeasuredCycle reports whether a run that learns measures its test error after a cycle, even if nobody has asked for
-// it over time. Testing all models takes longer than training them, so the cycles are spaced for a logarithmic axis. The
-// step is 1 up to cycle 20, 2 up to cycle 50, 5 up to cycle 100, 10 up to cycle 200, and so on.
+// it over time. Testing all models takes longer than training them, so the cycles are spaced for a logarithmic axis.
+// The step is 1 up to cycle 20, 2 up to cycle 50, 5 up to cycle 100, 10 up to cycle 200, and so on.
 func IsMeasuredCycle(cycle int) bool {
 	scale := 1
 	for cycle > 100*scale {

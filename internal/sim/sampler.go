@@ -11,8 +11,8 @@ type sampler struct {
 	next     int64 // the time of the next sample, in ns; never if nothing is sampled
 	previous int64 // the time at which the current interval of the rates began, in ns
 
-	// lived[i] is how long the senders of the rate Curves[i] were live from previous until livedUntil. It is the sum over
-	// these senders, in ns.
+	// lived[i] is how long the senders of the rate Curves[i] were live from previous until livedUntil. It is the sum
+	// over these senders, in ns.
 	lived      []float64
 	livedUntil int64
 }

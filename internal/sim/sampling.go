@@ -55,8 +55,8 @@ func (s *Sampling) After(at time.Duration) time.Duration {
 	return time.Duration(cycle) * cycleLength
 }
 
-// Finish ends the curves, and adds them to a result. The last sample must have been taken at end. isAtRest says that the
-// nodes would send nothing more if the run went on. Otherwise their rates after the end are unknown.
+// Finish ends the curves, and adds them to a result. The last sample must have been taken at end. isAtRest says that
+// the nodes would send nothing more if the run went on. Otherwise their rates after the end are unknown.
 func (s *Sampling) Finish(r *Result, end float64, isAtRest bool) {
 	laterRate := math.NaN()
 	if isAtRest {
@@ -73,8 +73,8 @@ func (s *Sampling) Finish(r *Result, end float64, isAtRest bool) {
 	}
 }
 
-// AddRate adds the rate of the interval that began at from: the increase of the total, divided by divisor. If divisor is
-// 0, the interval has no rate.
+// AddRate adds the rate of the interval that began at from: the increase of the total, divided by divisor. If divisor
+// is 0, the interval has no rate.
 func (c *SampledCurve) AddRate(from, total, divisor float64) {
 	rate := math.NaN()
 	if divisor != 0 {

@@ -75,8 +75,8 @@ func (p *processes) setNodeValues(ctx context.Context, r *sim.Result, reports []
 	return r.SetGraphMetrics(ctx, p.Config, p.peerGraph(reports, down, applied))
 }
 
-// peerGraph returns the live nodes and their peers. down has the IDs of the nodes that are not live, and applied has the
-// changes that faults have made so far.
+// peerGraph returns the live nodes and their peers. down has the IDs of the nodes that are not live, and applied has
+// the changes that faults have made so far.
 func (p *processes) peerGraph(reports []nodeReport, down map[int]bool, applied fault.Timeline) *sim.PeerGraph {
 	live := slices.DeleteFunc(slices.Collect(p.Graph.IDs()), func(id int) bool { return down[id] })
 	if !p.Protocol.HasMembership() { // the topology has the peers, even those of a paused node, which cannot reply

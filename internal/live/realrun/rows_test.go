@@ -138,7 +138,8 @@ func TestALearningRunHasTheGraphOfItsTimeLimit(t *testing.T) {
 	t.Parallel()
 	const flags = "line -n 3 --protocol learning --param interval=50ms --until 200ms --metrics components"
 
-	for fault, want := range map[string]float64{"partition 1 from 1h": 1, "partition 1 for 1h": 2, "crash 2 for 1h": 2} {
+	components := map[string]float64{"partition 1 from 1h": 1, "partition 1 for 1h": 2, "crash 2 for 1h": 2}
+	for fault, want := range components {
 		assert.InDelta(t, want, metricOf(t, runReal(t, flags, "--fault", fault), "components"), 0, fault)
 	}
 }
