@@ -197,6 +197,12 @@ func TestEveryMultipleOfTheLastStepWasSampled(t *testing.T) {
 	}
 }
 
+func TestAnOverlayThatRepairsItselfAtOnceHasShortSteps(t *testing.T) {
+	q := asking(t, PerTime, "components")
+	assert.Equal(t, Tick(100*ms), q.Tick(over(t, "hyparview", "dedup", ""), link.Settings{}, false))
+	assert.Equal(t, Tick(time.Second), q.Tick(over(t, "sampling", "hybrid", ""), link.Settings{}, false))
+}
+
 func TestReadingACurve(t *testing.T) {
 	c := Curve{{0, 2}, {1, 6}, {1.5, 0}, {4, math.NaN()}}
 	assert.Equal(t, []float64{2, 6, 0}, []float64{c.At(0.9), c.At(1), c.At(3)})

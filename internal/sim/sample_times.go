@@ -27,9 +27,16 @@ func (q Request) Tick(protocol *gossip.Protocol, network link.Settings, isSynchr
 func (q Request) finestTick(protocol *gossip.Protocol, network link.Settings, isSynchronous bool) Tick {
 	info := protocol.Info()
 	followsMembership := protocol.HasMembership() && slices.ContainsFunc(q.Metrics, Metric.isOfMembership)
+
+	// A partial view with standing links replaces a peer as soon as its link breaks, and not in its next period.
+	repairsAtOnce := protocol.StandingLinks() && !protocol.Membership().FullView
+
 	switch {
 	case isSynchronous || !info.SpreadsMessages():
 		return Tick(RoundLength(protocol))
+	case followsMembership && repairsAtOnce:
+		const ticksPerPeriod = 50
+		return Tick(protocol.Period() / ticksPerPeriod)
 	case followsMembership:
 		return Tick(protocol.Period())
 	case info.Periodic:

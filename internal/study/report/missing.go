@@ -90,6 +90,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return r.whyNoCoverage(p, run)
 	case run.End == trace.Expired && r.isCutShort(p, m.Name):
 		return "the time limit ended the run first; raise --until"
+	case m.Name == "variance_factor" && p.Setup.Faults.Has(fault.Join):
+		return "the estimates did not differ for a whole round after the last join"
 	case m.IsOfGraph():
 		return whyNoGraphMetric(p, run, m)
 	}
