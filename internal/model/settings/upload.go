@@ -214,7 +214,8 @@ func (u UploadClasses) assignRandom(rates []int64, unassigned []int, seed uint64
 
 	// Each class takes the next nodes in the shuffled order. Rounding the cumulative percentage keeps the total exact.
 	n := len(rates)
-	cumulativePercent, cumulativeCount, taken := 0.0, 0, 0
+	var cumulativePercent float64
+	var cumulativeCount, taken int
 	for _, class := range u.classes {
 		if class.isListed() || class.drawn.AreHubs() {
 			continue

@@ -36,7 +36,7 @@ func (a among) areHubs() bool {
 
 var amongKeywords = []string{"affected", "unaffected", "healthy", "reachable", "unreachable"}
 
-const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, " +
+const amongHint = "give one of these: affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, " +
 	"a percentage, or hubs such as '10% hubs'"
 
 // setAmong reads --among, and checks that it selects at least one node. The check uses the arbitrary seed 0.
