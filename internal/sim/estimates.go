@@ -95,7 +95,7 @@ func (e *estimates) setTruth(s *simulation) {
 }
 
 // addNewcomers changes the true result for nodes that have just joined. Their inputs raise the variance, so its decline
-// is measured anew.
+// is measured from this point on.
 func (e *estimates) addNewcomers(s *simulation, ids []int) {
 	if !e.aggregates {
 		return

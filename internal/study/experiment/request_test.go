@@ -18,13 +18,16 @@ import (
 func forDrawnRuns(t *testing.T, check func(*rapid.T, sim.Config)) {
 	for _, info := range catalog.Protocols() {
 		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
-			words := append(drawSettings(t, info), "--metrics", "all")
-			d, err := ParseDesign(words...)
-			if err != nil {
-				t.Skip(err) // rapid draws other settings, and fails if most are refused
+			draw := rapid.Custom(func(t *rapid.T) []string { return drawSettings(t, info) })
+			areValid := func(words []string) bool {
+				_, err := ParseDesign(words...)
+				return err == nil
 			}
+			words := append(draw.Filter(areValid).Draw(t, "settings"), "--metrics", "all")
 			t.Logf("gossip simulate '%s'", strings.Join(words, "' '"))
 
+			d, err := ParseDesign(words...)
+			require.NoError(t, err, "asking for metrics must not get valid settings refused")
 			cfg, err := d.Points[0].Setup.Config(d.Scenario.Seed.Value)
 			require.NoError(t, err)
 			check(t, cfg)

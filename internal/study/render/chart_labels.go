@@ -25,7 +25,7 @@ type labeler struct {
 	strokes []labelBox // dots along the curves and error bars, which a label covers only if it must
 }
 
-// drawLabels writes each label beside its point. It leaves out a label for which there is no room.
+// drawLabels writes each label beside its point. It leaves out a label that does not fit.
 func (l *chartLayout) drawLabels() {
 	hasLabels := func(s Series) bool { return s.Labels != nil }
 	if !slices.ContainsFunc(l.chart.Series, hasLabels) {

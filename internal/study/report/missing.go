@@ -127,6 +127,7 @@ func whyNotExpected(p Summary, m sim.Metric) string {
 // ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
 func ownReason(run experiment.Run, m sim.Metric) string {
 	switch metric := likeMetric(m.Name); metric {
+	// These are the metrics of messages and of the shared state.
 	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
 		return notSpreadReason
 	case "t_urgent", "t_ordinary":
@@ -135,22 +136,26 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 		return "the coverage stayed too low"
 	case "changed_delivered", "changed_held":
 		return "no live honest node has a message"
+	case "load", "sent_bytes":
+		return "no node that counts is live"
 	case "t_agree":
 		return "the nodes never reached the same state"
+
+	// These are the metrics of a membership.
 	case "detect_first", "detect_dead", "detect_mean", "detect_last":
 		return "no crashed node was declared dead before its restart or the end of the run"
 	case "false_alarms", "false_alarm_rate":
 		return "the nodes know only some of the members"
-	case "load", "sent_bytes":
-		return "no node that counts is live"
 	case "view_accuracy":
 		return "no live node has another node in its view"
-	case "estimate":
-		return "no live honest node has an estimate"
 	case "passive_view":
 		return "the membership builds no such overlay"
 	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
 		return "the warm-up (--settle) was too short"
+
+	// These are the metrics of aggregation and learning.
+	case "estimate":
+		return "no live honest node has an estimate"
 	case "liar_pull":
 		return "the liars claim the true result, or no honest node has an estimate"
 	case "test_error_10":

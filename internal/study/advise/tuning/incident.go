@@ -72,8 +72,13 @@ func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error)
 }
 
 // incidentLength returns the value of --until, or else the time at which the last fault ends. It fails if the faults
-// leave no healthy member, or if a fault begins too late.
+// select hubs or leave no healthy member, or if a fault begins too late.
 func (n *network) incidentLength(seed uint64) (time.Duration, error) {
+	if n.setup.Faults.HasHubs() {
+		return 0, problem.Usagef("advise cannot select hubs, because all members of its cluster are alike").
+			WithHint("select members by ID, or at random, as in '2 nodes'")
+	}
+
 	timeline, err := n.setup.Faults.Timeline(n.nodes, seed)
 	if err != nil {
 		return 0, err
