@@ -101,8 +101,9 @@ type target struct {
 }
 
 // publish publishes messages at the node, and records its replies. begin is the time from which the plan counts.
-func (n *target) publish(ctx context.Context, node Node, p Plan, messages Source, begin time.Time) {
+func (n *target) publish(ctx context.Context, network Network, node Node, p Plan, messages Source, begin time.Time) {
 	s := Stream{Window: p.Window, ReplyTimeout: replyTimeout}
+	s.IsBusy = func(ctx context.Context) bool { return n.acceptsConnections(ctx, network) }
 	s.Answered = func(request client.PublishRequest, reply wire.PostReply, err error) {
 		var plannedNS int64
 		if p.Rate > 0 {
@@ -127,6 +128,16 @@ func (n *target) publish(ctx context.Context, node Node, p Plan, messages Source
 
 	n.broken = s.Run(ctx, node, messages)
 	n.unanswered = s.Unanswered()
+}
+
+// acceptsConnections reports whether the node answers on a new connection. A stalled node does not.
+func (n *target) acceptsConnections(ctx context.Context, network Network) bool {
+	node, err := network.Dial(ctx, n.id)
+	if err != nil {
+		return false
+	}
+	_ = node.Close()
+	return true
 }
 
 // await returns when the node has the missing messages, or at the deadline.

@@ -18,7 +18,8 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// replyTimeout is how long a node may leave published messages without any reply.
+// replyTimeout is how long a node may leave published messages without any reply, before the run checks whether the
+// node has stalled. A healthy node can take longer, because it replies only when a peer holds the message too.
 const replyTimeout = 4 * time.Second
 
 // A run checks the nodes, publishes messages, waits for them to spread, and counts their deliveries.
@@ -209,7 +210,7 @@ func (r *run) publishAll(ctx context.Context) (end time.Time, err error) {
 	var all sync.WaitGroup
 	for i, n := range r.origins {
 		messages := r.plan.Source(begin, i, len(r.origins))
-		all.Go(func() { n.publish(ctx, clients[i], r.plan, messages, begin) })
+		all.Go(func() { n.publish(ctx, r.network, clients[i], r.plan, messages, begin) })
 	}
 	all.Wait()
 

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/base/wait"
 	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
 	"gossip/internal/real/client"
 )
 
@@ -26,6 +27,10 @@ type Source func(ctx context.Context) (message client.PublishRequest, more bool)
 type Stream struct {
 	Window       int           // the maximum number of messages without a reply
 	ReplyTimeout time.Duration // how long the node may leave messages without any reply
+
+	// IsBusy, if not nil, is called after each ReplyTimeout without a reply. If it reports that the node is only busy,
+	// the stream keeps waiting, for at most observe.Timeout in total.
+	IsBusy func(context.Context) bool
 
 	// Answered is called for each message, in order, with the node's reply.
 	Answered func(client.PublishRequest, wire.PostReply, error)
@@ -82,12 +87,13 @@ func (s *Stream) feed(ctx context.Context, next Source, messages chan<- client.P
 	}
 }
 
-// checkReplies calls giveUp if the node leaves messages without any reply for longer than ReplyTimeout. It polls,
-// because a timer for each reply would slow down the load.
+// checkReplies calls giveUp if the node leaves messages without any reply for too long. It polls, because a timer for
+// each reply would slow down the load.
 func (s *Stream) checkReplies(ctx context.Context, giveUp func()) {
 	interval := s.ReplyTimeout / 4
 	var silence time.Duration
-	for silence <= s.ReplyTimeout {
+	allowed := s.ReplyTimeout // the longest silence that is accepted so far
+	for {
 		before := s.numAnswered.Load()
 		if !wait.Sleep(ctx, interval) {
 			return
@@ -96,9 +102,24 @@ func (s *Stream) checkReplies(ctx context.Context, giveUp func()) {
 		hasReplied := s.numAnswered.Load() > before
 		if hasReplied || s.Unanswered() <= 0 {
 			silence = 0
-		} else {
-			silence += interval
+			allowed = s.ReplyTimeout
+			continue
 		}
+
+		silence += interval
+		if silence <= allowed {
+			continue
+		}
+
+		mayExtend := s.IsBusy != nil && silence < observe.Timeout
+		if mayExtend && s.IsBusy(ctx) {
+			allowed += s.ReplyTimeout
+			continue
+		}
+
+		if ctx.Err() == nil { // otherwise IsBusy was interrupted, and the node still has replyGrace
+			giveUp()
+		}
+		return
 	}
-	giveUp()
 }

@@ -78,3 +78,25 @@ func TestASilentNodeIsGivenUp(t *testing.T) {
 	require.ErrorIs(t, err, errNoReply)
 	assert.Equal(t, 1, s.Unanswered())
 }
+
+// A node that is only busy may reply later than ReplyTimeout. A node that has stalled may not.
+func TestABusyNodeIsNotGivenUp(t *testing.T) {
+	const patience = 20 * time.Millisecond
+	plan := Plan{Messages: 1, Size: 16}
+	ignore := func(client.PublishRequest, wire.PostReply, error) {}
+
+	busy := Stream{Window: 1, ReplyTimeout: patience, Answered: ignore}
+	busy.IsBusy = func(context.Context) bool { return true }
+	require.NoError(t, busy.Run(t.Context(), slowNode(t, 15*patience), plan.Source(time.Now(), 0, 1)))
+	assert.Zero(t, busy.Unanswered())
+
+	checks := 0
+	stalling := Stream{Window: 1, ReplyTimeout: patience, Answered: ignore}
+	stalling.IsBusy = func(context.Context) bool {
+		checks++
+		return checks < 3
+	}
+	err := stalling.Run(t.Context(), slowNode(t, time.Hour), plan.Source(time.Now(), 0, 1))
+	require.ErrorIs(t, err, errNoReply)
+	assert.Equal(t, 3, checks)
+}
