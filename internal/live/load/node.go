@@ -147,14 +147,16 @@ func (n *target) await(ctx context.Context, network Network, deadline time.Time)
 		return
 	}
 
-	const replyMargin = 2 * time.Second // time for the node to reply that its wait has timed out
 	await := func(ctx context.Context, node Node) error {
 		wanted := wire.AwaitRequest{Messages: n.fetched + n.missing, TimeoutMS: left.Milliseconds()}
 		_, err := node.Await(ctx, wanted)
 		return err
 	}
-	n.ask(ctx, network, left+replyMargin, "wait for the messages of node %d", await)
-	if ctx.Err() != nil { // the user interrupted the wait, so the node is not at fault
+	n.ask(ctx, network, left, "wait for the messages of node %d", await)
+
+	// The node is not at fault if the wait was interrupted or has timed out. The next fetch finds a stalled node.
+	isTimedOut := !time.Now().Before(deadline)
+	if ctx.Err() != nil || isTimedOut {
 		n.err = nil
 	}
 }
