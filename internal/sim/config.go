@@ -37,8 +37,8 @@ type Config struct {
 	Among []int
 	// Affected lists the nodes that the faults name, ascending. The other nodes count as healthy.
 	Affected []int
-	// EndsAtHealthyAlarm ends the run soon after the first false alarm about a healthy node.
-	EndsAtHealthyAlarm bool
+	// EndsAtPoolDeath ends the run soon after the metric pool_deaths has risen above 0.
+	EndsAtPoolDeath bool
 
 	// CountChanged measures changed texts even if no fault changes a text. A sweep over the number of corrupt nodes
 	// needs this for the runs in which that number is 0.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
 )
 
 // Detection measures how soon nodes notice crashes, and how often they wrongly accuse live nodes. Report the events to
@@ -16,7 +17,7 @@ import (
 type Detection struct {
 	skipsAlarms     bool      // alarms are not tracked, because SetAlarms will not be called
 	among, affected []int     // see Config.Among and Config.Affected
-	listings        *listings // nil without Request.Listings
+	listings        *listings // nil unless the membership has a full view
 
 	crashedAt  map[int]time.Duration   // when each node that is down crashed, by ID
 	latest     map[int]*detectionTimes // the times of each node's latest crash, by ID; nil for an unnoticed crash
@@ -27,13 +28,14 @@ type Detection struct {
 
 	alarms      map[int]*alarm // the latest alarm about each live node, by ID
 	alarmCounts map[int]int    // the number of alarms about each node, by ID
+	endedAlarms Deaths         // the private deaths among the alarms that are not in alarms any more
 }
 
 // NewDetection returns the detection for a run with a membership.
 func NewDetection(cfg Config) Detection {
 	d := Detection{skipsAlarms: !cfg.Protocol.Membership().FullView, among: cfg.Among, affected: cfg.Affected}
-	if cfg.Request.Listings {
-		d.listings = newListings(cfg.Affected)
+	if !d.skipsAlarms {
+		d.listings = newListings(cfg)
 	}
 	return d
 }
@@ -49,6 +51,25 @@ type Flap struct {
 type alarm struct {
 	accusers idSet         // the nodes that still list the node as dead
 	endedAt  time.Duration // when an accuser last withdrew
+
+	believers idSet // the nodes that have listed the node as dead at any time of the alarm
+	isPrivate bool  // the alarm is false, and has not been part of a pool death
+}
+
+// accuse notes that a node lists the member as dead.
+func (a *alarm) accuse(node int, isPoolDeath bool) {
+	a.accusers.add(node)
+	a.believers.add(node)
+	if isPoolDeath {
+		a.isPrivate = false
+	}
+}
+
+// addIfPrivate adds the alarm about a member to deaths, if it is private. a may be nil.
+func (a *alarm) addIfPrivate(deaths Deaths, member int) {
+	if a != nil && a.isPrivate {
+		deaths.addPrivate(member, &a.believers)
+	}
 }
 
 // alarmGap is the longest interruption of an alarm: a false positive within this time after an alarm has ended
@@ -65,6 +86,22 @@ type detectionTimes struct {
 	count int           // the number of declarations
 }
 
+// Apply notes a change that a fault makes. It ignores the changes that neither stop nor start nodes.
+func (d *Detection) Apply(c *fault.Change) {
+	for _, id := range c.Nodes {
+		switch c.Kind {
+		case fault.Down:
+			d.Crashed(c.At, id)
+		case fault.Up, fault.Join:
+			d.Restarted(c.At, id)
+		case fault.Pause:
+			d.listings.addPauses(id, 1)
+		case fault.Resume:
+			d.listings.addPauses(id, -1)
+		}
+	}
+}
+
 // Crashed notes that a node has crashed.
 func (d *Detection) Crashed(at time.Duration, id int) {
 	if d.crashedAt == nil {
@@ -75,7 +112,8 @@ func (d *Detection) Crashed(at time.Duration, id int) {
 	d.latest[id] = nil
 
 	// A crashed node accuses no other node, and an accusation against it is not false.
-	d.listings.withdrawAll(at, id)
+	d.listings.crashed(at, id)
+	d.alarms[id].addIfPrivate(d.endedAlarms, id)
 	delete(d.alarms, id)
 	for _, a := range d.alarms {
 		a.withdraw(id, at)
@@ -90,6 +128,7 @@ func (d *Detection) Restarted(at time.Duration, id int) {
 		d.setAlarm(id, &alarm{endedAt: at})
 	}
 	delete(d.crashedAt, id)
+	d.listings.started(at, id)
 }
 
 // endSettling forgets what has happened in the settle time, but keeps the alarms that are still active, and counts each
@@ -98,21 +137,22 @@ func (d *Detection) endSettling() {
 	maps.DeleteFunc(d.alarms, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
 	clear(d.ownVerdicts[:])
 	clear(d.alarmCounts)
-	for id := range d.alarms {
-		d.alarmCounts[id] = 1
-	}
+	d.endedAlarms = NewDeaths()
 	d.listings.endSettling()
+
+	for id, a := range d.alarms {
+		d.alarmCounts[id] = 1
+		a.isPrivate = !d.listings.isPoolDeath(id)
+	}
 }
 
-// hasHealthyAlarm reports whether there has been an alarm about a healthy node: a node that is not in Config.Affected.
-func (d *Detection) hasHealthyAlarm() bool {
-	for id := range d.alarmCounts {
-		if !isListed(d.affected, id) {
-			return true
-		}
-	}
-	return false
+// IsAnyLiveMemberAccused reports whether a live node lists a live member in a state other than Alive.
+func (d *Detection) IsAnyLiveMemberAccused() bool {
+	return d.listings != nil && d.listings.accusesLiveMember()
 }
+
+// hasPoolDeath reports whether the pool has declared a live member dead.
+func (d *Detection) hasPoolDeath() bool { return d.listings != nil && len(d.listings.poolDeaths) > 0 }
 
 func (d *Detection) setAlarm(id int, a *alarm) {
 	if d.skipsAlarms {
@@ -121,7 +161,10 @@ func (d *Detection) setAlarm(id int, a *alarm) {
 	if d.alarms == nil {
 		d.alarms = make(map[int]*alarm)
 		d.alarmCounts = make(map[int]int)
+		d.endedAlarms = NewDeaths()
 	}
+
+	d.alarms[id].addIfPrivate(d.endedAlarms, id)
 	d.alarms[id] = a
 }
 
@@ -159,10 +202,10 @@ func (d *Detection) noticedLive(o Opinion) {
 	case o.State != gossip.Dead:
 		a.withdraw(o.Node, o.At)
 	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap): // the latest alarm continues
-		a.accusers.add(o.Node)
+		a.accuse(o.Node, d.listings.isPoolDeath(o.Member))
 	case !o.IsTold && !d.skipsAlarms: // a new alarm begins
-		a = new(alarm)
-		a.accusers.add(o.Node)
+		a = &alarm{isPrivate: true}
+		a.accuse(o.Node, d.listings.isPoolDeath(o.Member))
 		d.setAlarm(o.Member, a)
 		d.alarmCounts[o.Member]++
 	}

@@ -70,8 +70,11 @@ func (f *faults) applyTogether(changes []*fault.Change) {
 	case fault.SplitEnd:
 		ended := f.endAll(changes)
 		f.notify(gossip.LinkUp, f.linksToRestore(ended))
-	case fault.Cut, fault.Pause:
+	case fault.Cut:
 		f.beginAll(changes)
+	case fault.Pause:
+		f.beginAll(changes)
+		f.sim.notePauses(changes)
 	case fault.CutEnd:
 		f.endAll(changes)
 		f.resetLinks(f.breakAll(changes))
@@ -79,6 +82,7 @@ func (f *faults) applyTogether(changes []*fault.Change) {
 		f.resetLinks(f.breakAll(changes))
 	case fault.Resume:
 		f.endAll(changes)
+		f.sim.notePauses(changes)
 	case fault.Drop, fault.Corrupt, fault.Lie, fault.ConductEnd:
 		f.sim.updateConducts(withNodesOfAll(changes))
 	}

@@ -1,5 +1,10 @@
 package sim
 
+import (
+	"math/bits"
+	"slices"
+)
+
 // idSet is a set of node IDs, with a bit for each. The zero value is empty.
 type idSet struct {
 	words []uint64
@@ -27,4 +32,35 @@ func (s *idSet) remove(id int) bool {
 	s.words[id/64] &^= 1 << (id % 64)
 	s.len--
 	return true
+}
+
+// set adds an ID if isIn is true, and otherwise removes it.
+func (s *idSet) set(id int, isIn bool) {
+	if isIn {
+		s.add(id)
+	} else {
+		s.remove(id)
+	}
+}
+
+func (s *idSet) clear() { *s = idSet{words: s.words[:0]} }
+
+// all iterates over the IDs in ascending order.
+func (s *idSet) all(yield func(int) bool) {
+	for i, word := range s.words {
+		for ; word != 0; word &= word - 1 { // clears the lowest bit
+			if !yield(64*i + bits.TrailingZeros64(word)) {
+				return
+			}
+		}
+	}
+}
+
+// union returns a new set with the IDs of both sets.
+func (s *idSet) union(other *idSet) *idSet {
+	both := &idSet{words: slices.Clone(s.words), len: s.len}
+	for id := range other.all {
+		both.add(id)
+	}
+	return both
 }

@@ -18,6 +18,8 @@ type members struct {
 	detection Detection
 	nextCheck int64 // when to check next whether the run is over, in ns
 
+	failedProbes int // the number of failed probes of members in Config.Among
+
 	staysImpaired bool  // the run has a cut, a loss or a lag that never ends
 	declaredGone  idSet // the members that any node has ever declared dead or left
 
@@ -121,6 +123,20 @@ func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	}
 }
 
+// notePauses tells the detection of changes that pause or resume nodes.
+func (s *simulation) notePauses(changes []*fault.Change) {
+	for _, c := range changes {
+		s.members.detection.Apply(c)
+	}
+}
+
+// countFailedProbe handles an action of kind ProbeFailed.
+func (s *simulation) countFailedProbe(a *gossip.Action) {
+	if s.cfg.IsAmong(int(a.Peer)) {
+		s.members.failedProbes++
+	}
+}
+
 // observeView passes the current peers of the node with index i to the observer, if a membership chooses them.
 func (s *simulation) observeView(i uint32) {
 	if s.cfg.Observer != nil && s.cfg.Protocol.HasOverlay() {
@@ -143,7 +159,7 @@ func (s *simulation) membersAreDone() bool {
 	period := int64(s.cfg.Protocol.Period())
 	s.members.nextCheck = s.now + period
 
-	if s.cfg.EndsAtHealthyAlarm && s.members.detection.hasHealthyAlarm() {
+	if s.cfg.EndsAtPoolDeath && s.members.detection.hasPoolDeath() {
 		return true
 	}
 	if s.cfg.Until > 0 || s.hasPendingInput() || s.worksInCycles() {
@@ -251,6 +267,10 @@ func (s *simulation) setMemberMetrics(r *Result) {
 	}
 
 	s.members.detection.SetMetrics(r, s.inUnits)
+	s.members.detection.SetDeaths(r, s.cfg.Faults, time.Duration(s.now), s.timeUnit())
+	if s.cfg.Protocol.Membership().SendsProbes {
+		r.Set("failed_probes", float64(s.members.failedProbes))
+	}
 	s.setMemberRates(r)
 	r.SetNodeValue(s.cfg.Request, "view_accuracy", s.valuesOf(s.viewAccuracy))
 	if s.cfg.Protocol.Membership().FullView {

@@ -49,6 +49,15 @@ var countingRounds = always.with(&settings.Need{
 	},
 }).with(settings.Aggregation).simulated()
 
+// probing is the condition that the membership sends probes.
+var probing = &settings.Need{
+	Holds: func(n *settings.Network) bool { return n.Protocol.Membership().SendsProbes },
+	Error: func(what string, n *settings.Network) error {
+		return problem.Usagef("membership %s sends no probes, so %s does not apply", n.Protocol.Membership().Name, what).
+			WithHint("omit it, or use --membership swim")
+	},
+}
+
 // The conditions that an aggregation computes a mean, or a median.
 var (
 	ofMean   = statisticNeed(gossip.Mean)

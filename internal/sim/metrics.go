@@ -216,6 +216,21 @@ var metrics = [...]Metric{
 			"Late news of a real crash is not an alarm. This is what operators call flapping"},
 	{"false_alarm_rate", "1/node/h", "false alarms per node and hour", common, membership,
 		"membership: false_alarms per live node and hour"},
+	{"pool_deaths", "events", "live members declared dead by the pool", common, membership,
+		"membership: where nodes know all members, the number of times that more than half of the other running " +
+			"nodes came to list a live member as dead. Deaths of one member less than 10 s apart count as one"},
+	{"private_deaths", "events", "deaths that only a minority believed", common, membership,
+		"membership: the false_alarms that did not become pool_deaths, because at most half of the other running " +
+			"nodes believed them"},
+	{"still_dead", "nodes", "live members listed as dead", common, membership,
+		"membership: where nodes know all members, the number of live members that at least one live node lists " +
+			"as dead or as left at the end of the run"},
+	{"t_recover", "time", "from the last fault to recovery", common, membership,
+		"membership: time from the end of the last fault until still_dead is 0 for the rest of the run; a crash " +
+			"without a restart does not count as a fault here"},
+	{"failed_probes", "events", "failed probes", common, membership.with(probing).simulated(),
+		"membership: number of probes that got no answer, neither directly, indirectly nor over TCP. Unlike " +
+			"false_suspicions, it includes probes of members that are suspects already, or have crashed"},
 	{"node_hours", "node-hours", "observed node-hours", common, membership,
 		"membership: the hours for which the nodes were live, summed over all nodes; the divisor of " +
 			"false_positive_rate and false_alarm_rate"},

@@ -29,7 +29,7 @@ type Request struct {
 	MinTick time.Duration
 
 	Delays   bool // the series gets the curve DelayCurve
-	Listings bool // the series gets the curves of ListingCurves
+	Listings bool // the result gets its Periods, and the series the curves of ListingCurves
 }
 
 // Has reports whether the request has the metric with this name.

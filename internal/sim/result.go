@@ -24,6 +24,11 @@ type Result struct {
 
 	Flaps []Flap // ascending by node; only for a membership with a full view
 
+	// Deaths has the false deaths of the whole run, and StillDead those that last at its end. Both need a full view.
+	Deaths, StillDead Deaths
+	// Periods is sorted by member and time. It is nil unless Request.Listings asks for it.
+	Periods []Period
+
 	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
 	IdleFaults map[int]fault.Idleness
 

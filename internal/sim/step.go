@@ -88,6 +88,8 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 		s.observeView(i)
 	case gossip.Notify:
 		s.noteMember(i, a)
+	case gossip.ProbeFailed:
+		s.countFailedProbe(a)
 	case gossip.StateChanged:
 		s.noteState(i, a)
 	}

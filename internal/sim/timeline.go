@@ -1,9 +1,9 @@
 package sim
 
 import (
+	"cmp"
+	"slices"
 	"time"
-
-	"gossip/internal/core/gossip"
 )
 
 // The keys of four curves in Result.Series. Each counts the members that at least one live node lists as suspect or as
@@ -19,96 +19,127 @@ const (
 // ListingCurves has the keys of the curves that Request.Listings asks for.
 var ListingCurves = []string{SuspectedAffected, SuspectedHealthy, DeadAffected, DeadHealthy}
 
-// listings records the ListingCurves from the opinions of the nodes. The methods that record something do nothing if
-// the receiver is nil.
-type listings struct {
-	curves   Series           // the times are in ns
-	affected []int            // see Config.Affected
-	byMember map[int]*listing // the listing of each member, by ID
+// Level says how seriously the other nodes accuse a member.
+type Level uint8
+
+// The levels. Sweep parts store these numbers.
+const (
+	Suspected   Level = iota + 1 // some node lists the member as suspect, and none as dead
+	DeadForFew                   // at most half of the other running nodes list the member as dead
+	DeadForPool                  // more than half of them do
+)
+
+// Period is a time during which a member was accused at one level. It has no length if the pool believed a death
+// that was refuted while it spread.
+type Period struct {
+	Node  int     `json:"node"`
+	Level Level   `json:"level"`
+	From  float64 `json:"from"`
+	Until float64 `json:"until"`
 }
 
-// listing has the nodes that list one member as suspect, and the nodes that list it as dead.
-type listing struct{ asSuspect, asDead idSet }
+// timeline records the ListingCurves and the periods of a run. All its times are in ns. The methods that record
+// something do nothing if the receiver is nil.
+type timeline struct {
+	affected []int // see Config.Affected
 
-func newListings(affected []int) *listings {
-	l := &listings{curves: make(Series), affected: affected, byMember: make(map[int]*listing)}
+	curves          Series
+	suspected, dead idSet // the members that the curves currently count
+
+	current map[int]Period // the period in which each accused member is, by ID
+	ended   []Period
+}
+
+func newTimeline(affected []int) *timeline {
+	t := &timeline{affected: affected, curves: make(Series), current: make(map[int]Period)}
 	for _, key := range ListingCurves {
-		l.curves[key] = Curve{{}}
+		t.curves[key] = Curve{{}}
 	}
-	return l
+	return t
 }
 
-func (l *listings) note(o Opinion) {
-	if l == nil {
+// update records the listing of a member after a change.
+func (t *timeline) update(at time.Duration, member int, listed *listing, isDeadForPool bool) {
+	if t == nil {
 		return
 	}
 
-	listed := l.byMember[o.Member]
-	if listed == nil {
-		listed = new(listing)
-		l.byMember[o.Member] = listed
+	suspectedKey, deadKey := SuspectedHealthy, DeadHealthy
+	if isListed(t.affected, member) {
+		suspectedKey, deadKey = SuspectedAffected, DeadAffected
 	}
+	t.updateCurve(at, suspectedKey, &t.suspected, member, listed.asSuspect.len > 0)
+	t.updateCurve(at, deadKey, &t.dead, member, listed.asDead.len > 0)
 
-	suspected, dead := SuspectedHealthy, DeadHealthy
-	if isListed(l.affected, o.Member) {
-		suspected, dead = SuspectedAffected, DeadAffected
-	}
-	l.update(o, gossip.Suspect, &listed.asSuspect, suspected)
-	l.update(o, gossip.Dead, &listed.asDead, dead)
-}
-
-// update applies an opinion to nodes, the set of the nodes that list o.Member in the given state. It adds a point to
-// the curve with this key if the set gains its first node or loses its last one.
-func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, key string) {
-	wasEmpty := nodes.len == 0
-	if o.State == state {
-		nodes.add(o.Node)
-	} else {
-		nodes.remove(o.Node)
-	}
-
+	var level Level
 	switch {
-	case wasEmpty && nodes.len > 0:
-		l.add(key, o.At, 1)
-	case !wasEmpty && nodes.len == 0:
-		l.add(key, o.At, -1)
+	case listed.asDead.len > 0 && isDeadForPool:
+		level = DeadForPool
+	case listed.asDead.len > 0:
+		level = DeadForFew
+	case listed.asSuspect.len > 0:
+		level = Suspected
 	}
+	t.updatePeriod(at, member, level)
 }
 
-func (l *listings) add(key string, at time.Duration, change float64) {
-	curve := l.curves[key]
+// updateCurve adds a point to a curve if a member enters or leaves the set of the members that the curve counts.
+func (t *timeline) updateCurve(at time.Duration, key string, counted *idSet, member int, counts bool) {
+	before := counted.len
+	counted.set(member, counts)
+	change := counted.len - before
+	if change == 0 {
+		return
+	}
+
+	curve := t.curves[key]
 	last := curve[len(curve)-1]
-	l.curves[key] = append(curve, Point{Time: float64(at), Value: last.Value + change})
+	t.curves[key] = append(curve, Point{Time: float64(at), Value: last.Value + float64(change)})
 }
 
-// withdrawAll forgets the opinions of a node that has crashed. The order of the map does not affect the curves.
-func (l *listings) withdrawAll(at time.Duration, node int) {
-	if l == nil {
+// updatePeriod begins a new period if the level of a member has changed. The level 0 means that no node accuses it.
+func (t *timeline) updatePeriod(at time.Duration, member int, level Level) {
+	period, isAccused := t.current[member]
+	if period.Level == level {
 		return
 	}
-	for member := range l.byMember {
-		l.note(Opinion{At: at, Node: node, Member: member, State: gossip.Alive})
+
+	if isAccused {
+		period.Until = float64(at)
+		t.ended = append(t.ended, period)
+		delete(t.current, member)
+	}
+	if level != 0 {
+		t.current[member] = Period{Node: member, Level: level, From: float64(at)}
 	}
 }
 
-// endSettling is called after the settle time. It restarts each curve at time 0 with its current value.
-func (l *listings) endSettling() {
-	if l == nil {
+// endSettling is called after the settle time. It restarts each curve and each current period at time 0.
+func (t *timeline) endSettling() {
+	if t == nil {
 		return
 	}
-	for key, curve := range l.curves {
+
+	for key, curve := range t.curves {
 		last := curve[len(curve)-1]
-		l.curves[key] = Curve{{Value: last.Value}}
+		t.curves[key] = Curve{{Value: last.Value}}
+	}
+
+	t.ended = nil
+	for member, period := range t.current {
+		period.From = 0
+		t.current[member] = period
 	}
 }
 
-// SetListings adds the ListingCurves to the result, if the run has recorded them.
+// SetListings adds the ListingCurves and the periods to the result, if the run has recorded them.
 func (d *Detection) SetListings(r *Result, end, unit time.Duration) {
-	if d.listings == nil {
+	if d.listings == nil || d.listings.timeline == nil {
 		return
 	}
+	t := d.listings.timeline
 
-	for key, recorded := range d.listings.curves {
+	for key, recorded := range t.curves {
 		var curve Curve
 		for _, p := range recorded {
 			curve = append(curve, Point{Time: p.Time / float64(unit), Value: p.Value})
@@ -117,4 +148,21 @@ func (d *Detection) SetListings(r *Result, end, unit time.Duration) {
 		last := curve[len(curve)-1]
 		r.SetCurve(key, append(curve, Point{Time: max(last.Time, float64(end)/float64(unit)), Value: last.Value}))
 	}
+	r.Periods = t.periods(end, unit)
+}
+
+// periods returns all periods as Result.Periods has them. The current periods last until end.
+func (t *timeline) periods(end, unit time.Duration) []Period {
+	all := append([]Period{}, t.ended...)
+	for _, period := range t.current {
+		period.Until = max(period.From, float64(end))
+		all = append(all, period)
+	}
+	slices.SortStableFunc(all, func(a, b Period) int { return cmp.Compare(a.Node, b.Node) })
+
+	for i := range all {
+		all[i].From /= float64(unit)
+		all[i].Until /= float64(unit)
+	}
+	return all
 }

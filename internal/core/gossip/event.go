@@ -74,6 +74,7 @@ const (
 	StateChanged                       // Action.Packet.Control.State was merged into the shared state
 	StateExpired                       // Action.Packet.Control.State lists expired tombstones; only a journal needs it
 	Reject                             // Action.Peer sent Action.Packet, whose message is not authentic
+	ProbeFailed                        // Action.Peer has answered neither a probe of the node nor the indirect probes
 )
 
 // Action is one thing that the driver has to do. The driver must carry out actions in the order that Step returns them.

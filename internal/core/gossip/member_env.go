@@ -47,6 +47,9 @@ func (e MemberEnv) Notify(m Member) {
 	a.State, a.Cause = m.State, m.Cause
 }
 
+// ProbeFailed tells the driver that a member has not answered a probe; see MembershipInfo.SendsProbes.
+func (e MemberEnv) ProbeFailed(member NodeID) { e.node().addAction(ProbeFailed, member) }
+
 // PeersChanged tells the driver that the list of peers has changed.
 func (e MemberEnv) PeersChanged() { e.node().addAction(NewPeers, 0) }
 

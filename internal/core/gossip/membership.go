@@ -80,6 +80,9 @@ type MembershipInfo struct {
 	// whatever the topology is. The membership must Notify the driver when one of these initial members is gone.
 	FullView bool
 
+	// SendsProbes says that nodes probe members, and report each failure with MemberEnv.ProbeFailed.
+	SendsProbes bool
+
 	Params  []param.Param // the parameters with their short names; see FullName
 	Packets []*PacketKind // the packet kinds, which all have MembersContent
 	Metrics []Metric

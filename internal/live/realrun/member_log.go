@@ -23,7 +23,7 @@ type memberLog struct {
 	stop  func() error // ends the watch and returns its error; may be called repeatedly
 
 	mu       sync.Mutex
-	outages  fault.Timeline // the crashes and restarts, as changes of the kinds Down and Up
+	outages  fault.Timeline // the crashes, restarts and pauses, as changes of the kinds Down, Up, Pause and Resume
 	opinions []sim.Opinion
 	down     map[int]bool // whether a node is down, by node ID
 
@@ -104,16 +104,28 @@ func (l *memberLog) addEvents(events []observe.Event) error {
 	return nil
 }
 
-// addFault records the beginning or the end of a fault, if the fault crashes or restarts nodes. l may be nil.
+// addFault records the beginning or the end of a fault, if the fault crashes, restarts or pauses nodes. l may be nil.
 func (l *memberLog) addFault(f record.Fault) {
-	isOutage := f.Kind == fault.Down || f.Kind == fault.Up
-	if l == nil || !isOutage {
+	if l == nil {
 		return
 	}
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
+	switch f.Kind {
+	case fault.Down, fault.Up:
+		l.addCrashOrRestart(f)
+	case fault.Pause:
+		change := fault.Change{At: time.Since(l.start), Kind: fault.Pause, Nodes: f.Nodes}
+		if f.Over {
+			change.Kind = fault.Resume
+		}
+		l.outages = append(l.outages, change)
+	}
+}
+
+func (l *memberLog) addCrashOrRestart(f record.Fault) {
 	// The nodes crash when a fault of the kind Down begins. In all other cases they restart.
 	crashes := f.Kind == fault.Down && !f.Over
 	change := fault.Change{At: time.Since(l.start), Kind: fault.Up}
@@ -150,6 +162,15 @@ func (l *memberLog) allKnow(observers []int) bool {
 	return true
 }
 
+// isAnyLiveMemberAccused reports whether a live node lists a live member as suspect, as dead or as left.
+func (l *memberLog) isAnyLiveMemberAccused(cfg sim.Config) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	cfg.Among = nil // the length of a run must not depend on what is measured
+	return l.replay(cfg).IsAnyLiveMemberAccused()
+}
+
 // setMetrics ends the watch of the network, and sets the metrics of failure detection.
 func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	end := time.Since(l.start)
@@ -164,6 +185,7 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	detection.SetRate(r, nodeTime)
 	if cfg.Protocol.Membership().FullView {
 		detection.SetAlarms(r, nodeTime)
+		detection.SetDeaths(r, cfg.Faults, end, time.Second)
 		detection.SetListings(r, end, time.Second)
 	}
 	return nil
@@ -180,13 +202,7 @@ func (l *memberLog) replay(cfg sim.Config) *sim.Detection {
 			detection.Noticed(opinions[0])
 			opinions = opinions[1:]
 		}
-		for _, id := range outage.Nodes {
-			if outage.Kind == fault.Down {
-				detection.Crashed(outage.At, id)
-			} else {
-				detection.Restarted(outage.At, id)
-			}
-		}
+		detection.Apply(&outage)
 	}
 
 	for _, o := range opinions {

@@ -69,7 +69,8 @@ func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
 	return ctx.Err()
 }
 
-// waitUntilAllKnow waits until all responding nodes have declared the crashed nodes dead, or until the timeout.
+// waitUntilAllKnow waits until all responding nodes have declared the crashed nodes dead, or until the timeout. If the
+// other faults have ended, it also waits until the pool has recovered from them.
 func (p *processes) waitUntilAllKnow(ctx context.Context) error {
 	var observers []int
 	for _, c := range p.clients {
@@ -81,7 +82,11 @@ func (p *processes) waitUntilAllKnow(ctx context.Context) error {
 
 	// poll overwrites p.expired. If a previous wait of this run has timed out, the run must still count as expired.
 	hadExpired := p.expired
-	allKnow := func() (bool, error) { return p.members.allKnow(observers), nil }
+	_, canRecover := sim.LastFaultEnd(p.Faults)
+	allKnow := func() (bool, error) {
+		isRecovering := canRecover && p.members.isAnyLiveMemberAccused(p.Config)
+		return p.members.allKnow(observers) && !isRecovering, nil
+	}
 	if err := p.poll(ctx, allKnow); err != nil {
 		return err
 	}

@@ -179,6 +179,10 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 				Rows:    r.Rows,
 				Repairs: r.Repairs,
 
+				Deaths:    r.Deaths,
+				StillDead: r.StillDead,
+				Periods:   r.Periods,
+
 				IdleFaults: r.IdleFaults,
 			},
 		}

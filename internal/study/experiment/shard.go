@@ -76,6 +76,10 @@ type partRun struct {
 
 	Series sim.Series `json:"series,omitempty"`
 	Rows   sim.Rows   `json:"rows,omitempty"`
+
+	Deaths    sim.Deaths   `json:"deaths,omitzero"`
+	StillDead sim.Deaths   `json:"still_dead,omitzero"`
+	Periods   []sim.Period `json:"periods,omitzero"` // empty, but present, if no member was accused
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.
@@ -107,6 +111,10 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 
 			IdleFaults: run.IdleFaults,
 			MissesHubs: run.MissesHubs,
+
+			Deaths:    run.Deaths,
+			StillDead: run.StillDead,
+			Periods:   run.Periods,
 		}
 		stored.storeSeries(run.Series, d.Points[i/d.Runs])
 		p.Runs = append(p.Runs, stored)

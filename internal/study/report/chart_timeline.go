@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -126,13 +125,11 @@ func (r *Report) timelineCaption(end float64) string {
 	}
 	sentences := []string{"A member counts while at least one node lists it so.", peak + "."}
 
-	noFlaps := "No live member was declared dead."
 	if r.design.Scenario.Text("among") != "" {
 		sentences = append(sentences, "Only the members selected by --among count.")
-		noFlaps = "None of them flapped."
 	}
 	if len(r.Points) == 1 {
-		sentences = append(sentences, cmp.Or(r.flapText(r.Points[0]), noFlaps))
+		sentences = append(sentences, r.verdict(r.Points[0])...)
 	}
 	return strings.Join(sentences, " ")
 }

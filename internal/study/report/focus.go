@@ -76,15 +76,16 @@ func (r *Report) membershipMetrics() []string {
 	}
 
 	hasOnlyPartialViews := !d.AnyPoint(detectsFailures)
-	hasCrashesOnly := d.AnyPoint(scenario.Point.DetectsCrashes) && !d.AnyPoint(impairsLiveNodes)
 	switch {
 	case hasOnlyPartialViews && studiesMembership(d):
 		return []string{"detect_last", "components", "dead_links", "in_degree", "clustering", cost}
 	case hasOnlyPartialViews:
 		return []string{"detect_last", "components"}
-	case hasCrashesOnly:
+	case r.studiesIncident():
+		return r.metricsOfIncident()
+	case hasCrashesOnly(d):
 		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
-	case len(d.Scenario.FaultTexts()) > 0:
+	case len(d.Scenario.FaultTexts()) > 0: // some membership has a partial view, or the parts are of an earlier release
 		return []string{"detect_last", "false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
 	case studiesMembership(d):
 		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
@@ -92,9 +93,40 @@ func (r *Report) membershipMetrics() []string {
 	return []string{"false_positives", cost} // a preset chose the membership, and there are no faults
 }
 
-// impairsLiveNodes reports whether a fault of the point can make a live node look dead.
+// studiesIncident reports whether the experiment is about what faults do to a pool, beyond the detection of crashes.
+func (r *Report) studiesIncident() bool {
+	d := r.design
+	studiesPool := studiesDetection(d) && allPoints(d, detectsFailures) && r.hasMetric("pool_deaths")
+	return studiesPool && len(d.Scenario.FaultTexts()) > 0 && !hasCrashesOnly(d)
+}
+
+// metricsOfIncident names the incidentMetrics that fit the faults, and the detection time of any crashes.
+func (r *Report) metricsOfIncident() []string {
+	canRecover := func(p Summary) bool {
+		if len(p.Runs) == 0 {
+			return false
+		}
+		_, doFaultsEnd := sim.LastFaultEnd(p.timelineOf(p.Runs[0]))
+		return doFaultsEnd
+	}
+
+	names := append([]string{"detect_last"}, incidentMetrics()...)
+	if !slices.ContainsFunc(r.Points, canRecover) {
+		return slices.DeleteFunc(names, func(name string) bool { return name == "t_recover" })
+	}
+	return names
+}
+
+// hasCrashesOnly reports whether nodes crash, and no fault can make a live node look dead.
+func hasCrashesOnly(d *experiment.Design) bool {
+	return d.AnyPoint(scenario.Point.DetectsCrashes) && !d.AnyPoint(impairsLiveNodes)
+}
+
+// impairsLiveNodes reports whether a fault of the point can make a live node look dead. A restart can, too.
 func impairsLiveNodes(p scenario.Point) bool {
-	return slices.ContainsFunc([]fault.ChangeKind{fault.Cut, fault.Lag, fault.Pause}, p.Setup.Faults.Has)
+	timeline, _ := p.Setup.Faults.Timeline(p.Setup.Topology.N, 0) // the plan has been checked
+	impairing := []fault.ChangeKind{fault.Cut, fault.Lose, fault.Split, fault.Lag, fault.Slow, fault.Pause, fault.Up}
+	return slices.ContainsFunc(timeline, func(c fault.Change) bool { return slices.Contains(impairing, c.Kind) })
 }
 
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.
@@ -111,8 +143,9 @@ func (r *Report) messageMetrics() []string {
 	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
 		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
 
+	impairsPool := r.studiesIncident() && d.AnyPoint(impairsLiveNodes)
 	testsDetector := allPoints(d, detectsFailures) &&
-		(d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d))
+		(d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d) || impairsPool)
 	if testsDetector && !asksAboutMessages {
 		return nil
 	}
@@ -139,7 +172,10 @@ func (r *Report) plottedMetric(f Figure) sim.Metric {
 		// are for that case.
 		names = append(names, "detect_dead", "detect_last", "detect_first")
 	}
-	if studiesMembership(d) {
+	isOnlyAboutIncident := r.studiesIncident() && (studiesMembership(d) || r.messageMetrics() == nil)
+	if isOnlyAboutIncident {
+		names = append(names, "pool_deaths", "private_deaths", "failed_probes")
+	} else if studiesMembership(d) {
 		names = append(names, falseRate(d), "false_suspicions", "member_load")
 	}
 
@@ -147,6 +183,9 @@ func (r *Report) plottedMetric(f Figure) sim.Metric {
 		if r.anyStat(name, func(s *Stat) bool { return s.Max > 0 }) {
 			return scenario.MetricNamed(name)
 		}
+	}
+	if isOnlyAboutIncident {
+		return scenario.MetricNamed("pool_deaths")
 	}
 	return scenario.MetricNamed(r.mainMetricOfWork(f))
 }

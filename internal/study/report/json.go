@@ -41,12 +41,16 @@ type pointResult struct {
 	Faults  []string          `json:"faults,omitzero"` // the faults with this point's values, if a fault is swept
 	Runs    int               `json:"runs"`            // the number of finished runs
 	Metrics text.Object       `json:"metrics"`
-	End     map[trace.End]int `json:"end"`               // how many runs ended in which way
-	Hops    []float64         `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
-	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
-	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
-	Results []runResult       `json:"results,omitempty"` // the individual runs, with --per run
-	Notes   []string          `json:"notes,omitempty"`   // the caveats about this point that not all points have
+	End     map[trace.End]int `json:"end"`             // how many runs ended in which way
+	Hops    []float64         `json:"hops"`            // mean number of deliveries at hop 0, 1, ...
+	Curve   []CyclePoint      `json:"curve,omitempty"` // only if the protocol learns
+	Flaps   []sim.Flap        `json:"flaps,omitempty"` // see Summary.Flaps
+
+	// Deaths and StillDead are the sums over the runs; see sim.Result.
+	Deaths    sim.Deaths  `json:"deaths,omitzero"`
+	StillDead sim.Deaths  `json:"still_dead,omitzero"`
+	Results   []runResult `json:"results,omitempty"` // the individual runs, with --per run
+	Notes     []string    `json:"notes,omitempty"`   // the caveats about this point that not all points have
 
 	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
 
@@ -114,12 +118,16 @@ func (r *Report) addNotes(result *Result) {
 }
 
 func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
+	sums := r.incidentOf(p)
 	result := pointResult{
 		Runs:  len(p.Runs),
 		End:   p.Ends,
 		Hops:  text.OrEmpty(p.Hops),
 		Curve: p.learningCurve(),
 		Flaps: p.Flaps(),
+
+		Deaths:    sums.Deaths,
+		StillDead: sums.StillDead,
 	}
 	for _, setting := range p.Settings {
 		result.Params.Add(r.design.Scenario.ColumnName(setting.Name), setting.Value)

@@ -16,7 +16,8 @@ import (
 // This file says why runs have no value of a metric.
 
 const (
-	notSpreadReason = "no live node got a message from a peer"
+	notSpreadReason   = "no live node got a message from a peer"
+	partialViewReason = "the nodes know only some of the members"
 
 	// unknownReason is for the metrics that protocols and memberships define, whose conditions only they know.
 	unknownReason = "the runs did not meet the conditions in gossip help simulate-metrics"
@@ -88,6 +89,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return "a real node that is down or paused cannot report its packets"
 	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
 		return r.whyNoCoverage(p, run)
+	case m.Name == "t_recover":
+		return whyNoRecovery(p, run)
 	case run.End == trace.Expired && r.isCutShort(p, m.Name):
 		return "the time limit ended the run first; raise --until"
 	case m.Name == "variance_factor" && p.Setup.Faults.Has(fault.Join):
@@ -144,8 +147,8 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 	// These are the metrics of a membership.
 	case "detect_first", "detect_dead", "detect_mean", "detect_last":
 		return "no crashed node was declared dead before its restart or the end of the run"
-	case "false_alarms", "false_alarm_rate":
-		return "the nodes know only some of the members"
+	case "false_alarms", "false_alarm_rate", "pool_deaths", "private_deaths", "still_dead":
+		return partialViewReason
 	case "view_accuracy":
 		return "no live node has another node in its view"
 	case "passive_view":
@@ -167,6 +170,27 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 		return "no two nodes begin with different estimates"
 	}
 	return ""
+}
+
+// whyNoRecovery returns the reason why a run lacks t_recover.
+func whyNoRecovery(p Summary, run experiment.Run) string {
+	faultsEnd, doFaultsEnd := sim.LastFaultEnd(p.timelineOf(run))
+	end, _ := run.Value("end_time")
+	switch {
+	case !detectsFailures(*p.Point):
+		return partialViewReason
+	case !doFaultsEnd:
+		return "there is no time at which all faults have ended"
+	case p.inUnits(faultsEnd) > end:
+		return "the run ended before the faults; raise --until"
+	}
+	return "live members were still listed as dead at the end"
+}
+
+// timelineOf returns the changes that the faults make in a run. Their times are exact, but their nodes may differ.
+func (p Summary) timelineOf(run experiment.Run) fault.Timeline {
+	timeline, _ := p.Setup.Faults.Timeline(p.Setup.Topology.N, run.Seed) // cannot fail: the run has used this plan
+	return timeline
 }
 
 // whyNoGraphMetric returns the reason why a run lacks a metric of the graph.

@@ -28,7 +28,7 @@ func (r *Report) WriteText(page text.Page) error {
 		page.Printf("\n")
 		r.textOf(r.listOfRows(r.columns(), false)).Write(page)
 	}
-	r.writeFlaps(page)
+	r.writeVerdicts(page, shown)
 
 	lines := append(r.noteLines(notes), r.statusLines()...)
 	if all := r.metrics(); s.Per == "" && !isSubset(scenario.MetricNames(all), shown) {

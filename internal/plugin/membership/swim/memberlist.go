@@ -95,6 +95,7 @@ func (s *swim) continueMemberlistProbe(e gossip.MemberEnv) {
 // suspects the target, unless the target has refuted a suspicion meanwhile.
 func (s *swim) memberlistProbeFailed(e gossip.MemberEnv) {
 	p := &s.probe
+	e.ProbeFailed(p.target)
 	if p.askedHelpers {
 		s.addHealthPenalty(len(p.pendingHelpers))
 	} else {

@@ -50,10 +50,11 @@ to probe indirectly, and then suspects the member. A suspect that does not refut
 is declared dead. Membership updates are piggybacked on the probes. The initial nodes of a network all
 know each other, regardless of the topology. A node's peers are its neighbors on hash rings of the live
 members.`[1:],
-	Source:     "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
-	FullView:   true,
-	Params:     params(),
-	OtherNames: otherNames(),
+	Source:      "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
+	FullView:    true,
+	SendsProbes: true,
+	Params:      params(),
+	OtherNames:  otherNames(),
 	Packets: []*gossip.PacketKind{
 		view.Neighbor, view.Accept, view.Disconnect, view.Ping, view.Ack, view.PingFor, Nack, view.News,
 		Digest, MemberList,

@@ -114,6 +114,7 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 		return
 	}
 
+	e.ProbeFailed(s.probe.target)
 	m, _ := s.list.get(s.probe.target)
 	s.reach.noteHelper(m.ID, 0) // no helper has forwarded an Ack
 	hasAllNacks := s.probe.askedHelpers && len(s.probe.pendingHelpers) == 0

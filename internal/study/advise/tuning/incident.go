@@ -139,7 +139,6 @@ func (r *replayer) simulate(ctx context.Context, s Settings, stopsAtFlap bool) (
 
 	c := r.net.newChecker(s, r.net.nodes, r.options)
 	c.makeRun = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-		cfg.EndsAtHealthyAlarm = stopsAtFlap
 		run.Result, err = w.Run(ctx, cfg)
 		isAboutHealthy := func(f sim.Flap) bool { return !f.IsAffected }
 		if stopsAtFlap && slices.ContainsFunc(run.Flaps, isAboutHealthy) {

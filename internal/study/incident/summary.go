@@ -1,0 +1,54 @@
+package incident
+
+import (
+	"gossip/internal/files/nodename"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+// Context has what a summary needs to know about the settings of its runs.
+type Context struct {
+	Names      nodename.Table
+	Unit       string // the unit of times: s or rounds
+	DrawsNodes bool   // the faults draw nodes at random, so an ID means something else in each run
+	HasAmong   bool   // --among limits the members whose deaths count
+}
+
+// Summary has the sums over some runs with equal settings.
+type Summary struct {
+	Context
+
+	Runs              int
+	Deaths, StillDead sim.Deaths // see sim.Result
+
+	// These fields count the runs that have a pool death, a private death, and a member that is still listed as dead.
+	PoolRuns, PrivateRuns, StillDeadRuns int
+
+	Recoveries []float64 // t_recover of each run that has it
+}
+
+// Summarize adds up the runs.
+func Summarize(runs []experiment.Run, c Context) Summary {
+	s := Summary{Context: c, Runs: len(runs), Deaths: sim.NewDeaths(), StillDead: sim.NewDeaths()}
+	for _, run := range runs {
+		s.Deaths.Add(run.Deaths)
+		s.StillDead.Add(run.StillDead)
+
+		if len(run.Deaths.Pool) > 0 {
+			s.PoolRuns++
+		}
+		if len(run.Deaths.Private) > 0 {
+			s.PrivateRuns++
+		}
+		if !run.StillDead.IsZero() {
+			s.StillDeadRuns++
+		}
+		if recovery, hasRecovered := run.Value("t_recover"); hasRecovered {
+			s.Recoveries = append(s.Recoveries, recovery)
+		}
+	}
+	return s
+}
+
+// HasDeaths reports whether any live member was listed as dead.
+func (s Summary) HasDeaths() bool { return !s.Deaths.IsZero() || !s.StillDead.IsZero() }

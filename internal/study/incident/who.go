@@ -1,0 +1,85 @@
+package incident
+
+import (
+	"maps"
+	"slices"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+)
+
+// This file names the nodes of a count.
+
+// maxListLength is the length of the longest list of nodes that a sentence may have, in bytes.
+const maxListLength = 40
+
+// Who names the nodes that have a count, as in "node 11" or "nodes 1..20". If some of them account for most of the
+// total, it names these and counts the others. If there are too many to name, it counts all. It returns "" if there
+// are none.
+func (s Summary) Who(counts sim.Counts) string {
+	switch {
+	case len(counts) == 0:
+		return ""
+	case s.idsVary():
+		return "some nodes"
+	case !s.canName(counts):
+		return text.Count(len(counts), "different node")
+	}
+
+	main := mainNodes(counts)
+	if rare := len(counts) - len(main); rare > 0 {
+		return s.list(main) + " (and rarely " + text.Count(rare, "other") + ")"
+	}
+	return s.list(main)
+}
+
+// idsVary reports whether the faults hit other nodes in each run, so that no ID is worth naming.
+func (s Summary) idsVary() bool { return s.DrawsNodes && s.Runs > 1 }
+
+// canName reports whether Who names nodes, instead of counting them. counts must not be empty.
+func (s Summary) canName(counts sim.Counts) bool {
+	return !s.idsVary() && len(s.list(mainNodes(counts))) <= maxListLength
+}
+
+// mainNodes returns the nodes without the rare ones, ascending. A node is rare if its count is below a fifth of the
+// largest count, provided that all such nodes together have at most a fifth of the total.
+func mainNodes(counts sim.Counts) (ids []int) {
+	const fifth = 5
+	largest := slices.Max(slices.Collect(maps.Values(counts)))
+
+	rareTotal := 0
+	for id, count := range counts {
+		if count*fifth < largest {
+			rareTotal += count
+		} else {
+			ids = append(ids, id)
+		}
+	}
+
+	if rareTotal*fifth > counts.Total() {
+		return slices.Sorted(maps.Keys(counts))
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// list names some nodes, by their names if they have any and the list stays short.
+func (s Summary) list(ids []int) string {
+	hasName := func(id int) bool { return s.Names.Name(id) != "" }
+	if !slices.ContainsFunc(ids, hasName) {
+		return text.Nodes(ids)
+	}
+
+	var names []string
+	for _, id := range ids {
+		names = append(names, text.Printable(s.Names.Spell(id)))
+	}
+
+	if len(ids) == 1 {
+		return "node " + text.Excerpt(names[0], maxListLength-len("node …"))
+	}
+	if list := "nodes " + text.And(names); len(list) <= maxListLength {
+		return list
+	}
+	return text.Nodes(ids)
+}

@@ -1,0 +1,65 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/base/text"
+	"gossip/internal/files/nodename"
+	"gossip/internal/study/incident"
+)
+
+// This file writes who believed that live members were dead.
+
+// incidentMetrics names the metrics of an incident, most important first.
+func incidentMetrics() []string {
+	return []string{"pool_deaths", "private_deaths", "still_dead", "t_recover", "failed_probes"}
+}
+
+// incidentOf sums up the runs of a point.
+func (r *Report) incidentOf(p Summary) incident.Summary {
+	return incident.Summarize(p.Runs, incident.Context{
+		Names:      nodename.FromFile(r.design.File),
+		Unit:       r.unitOf("time"),
+		DrawsNodes: p.Setup.Faults.LargestDraw(p.Setup.Topology.N) > 0,
+		HasAmong:   r.design.Scenario.Text("among") != "",
+	})
+}
+
+// verdict returns the sentences about a point. It returns nil for a partial view, and for the parts of a release that
+// did not record who believed a death.
+func (r *Report) verdict(p Summary) []string {
+	if p.Metrics["pool_deaths"] == nil {
+		return nil
+	}
+	return r.incidentOf(p).Sentences()
+}
+
+// writeVerdicts writes the verdict of an incident, and of each point at which live members were listed as dead. Like
+// the timeline, it is only for sweeps of up to maxPanels points.
+func (r *Report) writeVerdicts(page text.Page, shown []string) {
+	isAboutDeaths := func(name string) bool {
+		return strings.HasPrefix(name, "false_") || slices.Contains(incidentMetrics(), name)
+	}
+	showsDeaths := slices.ContainsFunc(shown, isAboutDeaths) || r.Points[0].Setup.Request.Listings
+	if !showsDeaths || len(r.Points) > maxPanels {
+		return
+	}
+
+	isSingleIncident := len(r.Points) == 1 && slices.Contains(shown, "pool_deaths")
+	for _, p := range r.Points {
+		sentences := r.verdict(p)
+		isWorthSaying := isSingleIncident || r.incidentOf(p).HasDeaths()
+		if sentences == nil || !isWorthSaying {
+			continue
+		}
+
+		if len(r.Points) > 1 {
+			sentences = []string{r.pointName(p) + ": " + strings.Join(sentences, " ")}
+		}
+		page.Printf("\n")
+		for _, sentence := range sentences {
+			page.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
+		}
+	}
+}
