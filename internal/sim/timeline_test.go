@@ -10,7 +10,7 @@ import (
 )
 
 func TestTimelineCountsMembersAndNotOpinions(t *testing.T) {
-	d := Detection{listings: newListings([]int{3})}
+	d := fullViewDetection(t, Config{Affected: []int{3}, Request: Request{Listings: true}}, 3)
 	for i, o := range []Opinion{
 		{Node: 1, Member: 3, State: gossip.Suspect}, {Node: 2, Member: 3, State: gossip.Suspect},
 		{Node: 1, Member: 3, State: gossip.Dead}, {Node: 2, Member: 3, State: gossip.Alive},

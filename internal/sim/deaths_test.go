@@ -1,0 +1,133 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/fault"
+)
+
+// fullViewDetection returns the detection of a pool of n nodes, with the other settings of cfg.
+func fullViewDetection(t *testing.T, cfg Config, n int) *Detection {
+	cfg.Graph = graph(t, "full", n, 1)
+	cfg.Protocol = over(t, "swim", "", "")
+	return new(NewDetection(cfg))
+}
+
+// tell gives a member a state in the lists of some nodes. Each node has found that out by itself.
+func tell(d *Detection, second int, member int, state gossip.MemberState, nodes ...int) {
+	for _, node := range nodes {
+		d.Noticed(Opinion{At: time.Duration(second) * time.Second, Node: node, Member: member, State: state})
+	}
+}
+
+// deathsAt returns the result of a run that ends at the given second.
+func deathsAt(d *Detection, second int, faults fault.Timeline) (r Result) {
+	end := time.Duration(second) * time.Second
+	d.SetDeaths(&r, faults, end, time.Second)
+	d.SetListings(&r, end, time.Second)
+	return r
+}
+
+func TestPoolDeathNeedsMoreThanHalfOfTheOthers(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 5)
+	tell(d, 1, 4, gossip.Dead, 1, 2)
+	tell(d, 1, 5, gossip.Dead, 1, 2, 3)
+	tell(d, 2, 5, gossip.Alive, 2, 3)
+
+	r := deathsAt(d, 3, nil)
+	assert.Equal(t, Deaths{Pool: Counts{5: 1}, Private: Counts{4: 1}, Believers: Counts{1: 1, 2: 1}}, r.Deaths)
+	assert.Equal(t, Deaths{Pool: Counts{}, Private: Counts{4: 1, 5: 1}, Believers: Counts{1: 2, 2: 1}}, r.StillDead)
+	requireFigures(t, figures{"pool_deaths": 1, "private_deaths": 1, "still_dead": 2}, r)
+}
+
+func TestPoolDeathsCountWhileOneNodeNeverWithdraws(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 5)
+	tell(d, 1, 5, gossip.Dead, 1)
+	for _, second := range []int{10, 30, 35} { // the third death is too close to the second to count
+		tell(d, second, 5, gossip.Dead, 2, 3, 4)
+		tell(d, second+1, 5, gossip.Alive, 2, 3, 4)
+	}
+	requireFigures(t, figures{"pool_deaths": 2, "private_deaths": 0}, deathsAt(d, 40, nil))
+}
+
+func TestPoolDeathThatIsRefutedWhileItSpreads(t *testing.T) {
+	d := fullViewDetection(t, Config{Request: Request{Listings: true}}, 5)
+	tell(d, 1, 5, gossip.Suspect, 1)
+	tell(d, 2, 5, gossip.Dead, 1, 2)
+	tell(d, 3, 5, gossip.Alive, 1)
+	tell(d, 4, 5, gossip.Dead, 3)
+	tell(d, 5, 5, gossip.Alive, 2)
+
+	r := deathsAt(d, 6, nil)
+	assert.Equal(t, Counts{5: 1}, r.Deaths.Pool)
+	assert.Equal(t, []Period{
+		{5, Suspected, 1, 2}, {5, DeadForFew, 2, 4}, {5, DeadForPool, 4, 5}, {5, DeadForFew, 5, 6},
+	}, r.Periods)
+}
+
+func TestPausedAndCrashedNodesAreNotPartOfThePool(t *testing.T) {
+	for _, kind := range []fault.ChangeKind{fault.Pause, fault.Down} {
+		d := fullViewDetection(t, Config{}, 10)
+		d.Apply(&fault.Change{Kind: kind, Nodes: []int{1, 2, 3, 4, 5, 6}})
+		tell(d, 1, 10, gossip.Dead, 8, 9)
+		assert.Equal(t, Counts{10: 1}, deathsAt(d, 2, nil).Deaths.Pool)
+	}
+}
+
+func TestRecoveryFromARestartIsNoFalseDeath(t *testing.T) {
+	faults := fault.Timeline{
+		{Kind: fault.Down, Nodes: []int{5}},
+		{At: 20 * time.Second, Kind: fault.Up, Nodes: []int{5}},
+	}
+	d := fullViewDetection(t, Config{}, 5)
+	d.Apply(&faults[0])
+	tell(d, 19, 5, gossip.Dead, 1)
+	d.Apply(&faults[1])
+	tell(d, 21, 5, gossip.Dead, 2, 3, 4)
+
+	during := deathsAt(d, 22, faults)
+	_, hasRecovered := during.Value("t_recover")
+	assert.False(t, hasRecovered)
+	assert.Equal(t, Counts{5: 1}, during.StillDead.Pool)
+
+	tell(d, 23, 5, gossip.Alive, 1, 2, 3)
+	tell(d, 27, 5, gossip.Alive, 4)
+	want := figures{"pool_deaths": 0, "private_deaths": 0, "still_dead": 0, "t_recover": 7}
+	requireFigures(t, want, deathsAt(d, 30, faults))
+}
+
+func TestLastFaultEnd(t *testing.T) {
+	const none = time.Duration(-1)
+	for want, plans := range map[time.Duration][][]string{
+		none: {
+			{}, {"crash 2 at 5s"}, {"cut 2 -> rest"}, {"pause 2 for 5s", "lag 3 by 1s"},
+		},
+		9 * time.Second: {
+			{"crash 2 at 4s for 5s"}, {"pause 2 for 9s", "crash 3 at 20s"}, {"pause 2 for 1s every 4s to 10s"},
+		},
+	} {
+		for _, plan := range plans {
+			got, found := LastFaultEnd(withFaults(t, over(t, "swim", "", ""), "full", 5, 1, plan...).Faults)
+			require.Equal(t, want != none, found, plan)
+			assert.Equal(t, max(want, 0), got, plan)
+		}
+	}
+}
+
+// In a pool of two, each probe of the paused node fails, but only the first raises a suspicion.
+func TestFailedProbesIncludeProbesOfSuspects(t *testing.T) {
+	for _, rules := range []string{"lifeguard", "memberlist"} {
+		protocol := over(t, "swim", "", "swim_health=false swim_suspicion=100 swim_rules="+rules)
+		cfg := withFaults(t, protocol, "full", 2, 1, "pause 2 from 0s")
+		cfg.Until = 11 * time.Second
+		requireFigures(t, figures{"failed_probes": 10, "false_suspicions": 1}, run(t, cfg))
+
+		cfg.Among = []int{1}
+		requireFigures(t, figures{"failed_probes": 0}, run(t, cfg))
+	}
+}
