@@ -131,3 +131,21 @@ func TestFailedProbesIncludeProbesOfSuspects(t *testing.T) {
 		requireFigures(t, figures{"failed_probes": 0}, run(t, cfg))
 	}
 }
+
+// A suspicion that a fault has raised can become a death long after the fault. A run must not end before that.
+func TestRunWaitsForOpenSuspicions(t *testing.T) {
+	protocol := over(t, "swim", "", "swim_rules=memberlist swim_verify=false swim_rings=0")
+	lateDeaths := 0
+	for seed := range uint64(5) {
+		cfg := withFaults(t, protocol, "full", 50, seed, "cut rest -> 2..11 by 70% from 0s to 20s")
+		byItself := run(t, cfg)
+		cfg.Until = 3 * time.Minute
+		long := run(t, cfg)
+
+		assert.Equal(t, long.Deaths, byItself.Deaths, "seed %d", seed)
+		if valueOf(long, "t_recover") > 0 {
+			lateDeaths++
+		}
+	}
+	assert.Positive(t, lateDeaths)
+}

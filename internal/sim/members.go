@@ -21,7 +21,8 @@ type members struct {
 	failedProbes int // the number of failed probes of members in Config.Among
 
 	staysImpaired bool  // the run has a cut, a loss or a lag that never ends
-	declaredGone  idSet // the members that any node has ever declared dead or left
+	canRecover    bool  // the faults end; see LastFaultEnd
+	accused       idSet // the members that any node has ever listed as suspect, as dead or as left
 
 	idle       packetCount // the membership packets of the second half of the settle time
 	idleLength int64       // the length of the second half of the settle time, in ns
@@ -42,11 +43,13 @@ func newMembers(cfg Config) members {
 		degradesLinks := s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag
 		return degradesLinks && s.Until == forever
 	}
+	_, canRecover := LastFaultEnd(cfg.Faults)
 	return members{
 		on:            true,
 		detection:     NewDetection(cfg),
 		nextCheck:     int64(cfg.Protocol.Period()),
 		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(forever), impairs),
+		canRecover:    canRecover,
 	}
 }
 
@@ -100,8 +103,8 @@ func (f *faults) linksOfMembers(b linkBreaks) (up []linkEnd) {
 // noteMember handles an action of kind Notify: the node with index i has given a member a new state.
 func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	at := time.Duration(s.now)
-	if a.State.Gone() {
-		s.members.declaredGone.add(int(a.Peer))
+	if a.State != gossip.Alive {
+		s.members.accused.add(int(a.Peer))
 	}
 	s.members.detection.Noticed(Opinion{
 		At:     at,
@@ -188,14 +191,23 @@ func (s *simulation) membersAreDone() bool {
 	return !awaitsRepair
 }
 
-// willDetect reports whether some node has an unreachable member that it has not yet declared dead, but still may.
+// willDetect reports whether some node has an unreachable or suspected member that it has not yet declared dead, but
+// still may.
 func (s *simulation) willDetect() bool {
 	protocol := s.cfg.Protocol
 	longestDetection := protocol.LongestDetection(s.n) * float64(protocol.Period())
 	if float64(s.now-s.lastDeliveryOrFault()) >= longestDetection {
 		return false
 	}
-	return s.anyMember(func(i uint32, m gossip.Member) bool { return s.isAway(i, m.ID) && !m.State.Gone() })
+	return s.anyMember(func(i uint32, m gossip.Member) bool {
+		return s.isOpenSuspicion(m) || (s.isAway(i, m.ID) && !m.State.Gone())
+	})
+}
+
+// isOpenSuspicion reports whether a run must wait for the end of a suspicion. A suspicion that a fault has raised can
+// become a death long after that fault has ended.
+func (s *simulation) isOpenSuspicion(m gossip.Member) bool {
+	return s.members.canRecover && m.State == gossip.Suspect
 }
 
 // willRepair reports whether the protocol repairs slowly, and some node still lacks a message that a peer can give it.
@@ -220,7 +232,7 @@ func (s *simulation) hasRecovered() bool {
 	fullView := s.cfg.Protocol.Membership().FullView
 	isWrong := func(i uint32, m gossip.Member) bool {
 		isAway := s.isAway(i, m.ID)
-		if isAway && s.nodes[i].IsPeer(m.ID) {
+		if s.isOpenSuspicion(m) || (isAway && s.nodes[i].IsPeer(m.ID)) {
 			return true
 		}
 		// A full view must list a member as gone if and only if the member is away.

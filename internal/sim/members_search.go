@@ -9,13 +9,13 @@ import (
 
 // anyMember reports whether matches(i, m) is true for any running node with index i and any of its members m.
 //
-// matches must be false for a member that is neither away (see isAway) nor listed as gone. With a full view, this saves
-// most of the search: only a few candidates can be away or gone, so most nodes are asked only about these candidates.
+// matches must be false for a member that is listed as alive and is not away (see isAway). With a full view, this saves
+// most of the search: only a few candidates can be away or accused, so most nodes are asked only about these.
 func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) bool {
 	fullView := s.cfg.Protocol.Membership().FullView
 	var candidates []gossip.NodeID
 	if fullView {
-		candidates = s.possiblyAwayOrGone()
+		candidates = s.possiblyAwayOrAccused()
 	}
 
 	for i := range uint32(s.n) {
@@ -42,15 +42,15 @@ func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) boo
 	return false
 }
 
-// possiblyAwayOrGone returns the candidates of anyMember: the members that may be away from a node, or that the node
-// may list as gone. The list is complete only for a founder that has neither restarted nor been split off. Such a
-// node started with all founders listed as alive. If it lists a founder as gone, some node has declared that founder
-// gone, and so the founder is in members.declaredGone.
-func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
+// possiblyAwayOrAccused returns the candidates of anyMember: the members that may be away from a node, or that the
+// node may not list as alive. The list is complete only for a founder that has neither restarted nor been split off.
+// Such a node started with all founders listed as alive. If it lists a founder in another state, it has reported that
+// change, and so the founder is in members.accused.
+func (s *simulation) possiblyAwayOrAccused() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
 		isNewcomer := isListed(s.joins.newcomers, int(i+1))
 		mayBeAway := s.faults.silent(i) || s.isSplitOff(i)
-		if mayBeAway || isNewcomer || s.members.declaredGone.has(int(i+1)) {
+		if mayBeAway || isNewcomer || s.members.accused.has(int(i+1)) {
 			ids = append(ids, gossip.NodeID(i+1))
 		}
 	}
