@@ -81,3 +81,28 @@ func TestACrashAfterTheLastOpinionEndsAnAccusation(t *testing.T) {
 	dead := r.Series[sim.DeadHealthy]
 	assert.Equal(t, sim.Curve{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}, {Time: dead.End()}}, dead)
 }
+
+// TestMemberLogMeasuresAnIncident pauses two of four nodes, so that the other two are the whole pool.
+func TestMemberLogMeasuresAnIncident(t *testing.T) {
+	design, err := experiment.ParseDesign("-n", "4", "--membership", "swim", "--fault", "pause 3,4 for 10s")
+	require.NoError(t, err)
+	cfg, err := design.Points[0].Setup.Config(1)
+	require.NoError(t, err)
+
+	l := newMemberLog()
+	l.stop = func() error { return nil }
+	l.addFault(record.Fault{Change: cfg.Faults[0]})
+	l.outages[0].At = 0
+	l.start = l.start.Add(-time.Minute)
+
+	l.opinions = []sim.Opinion{{At: 5 * time.Second, Node: 1, Member: 2, State: gossip.Dead}}
+	assert.True(t, l.isAnyLiveMemberAccused(cfg))
+	l.opinions = append(l.opinions, sim.Opinion{At: 12 * time.Second, Node: 1, Member: 2, State: gossip.Alive})
+	assert.False(t, l.isAnyLiveMemberAccused(cfg))
+
+	var r sim.Result
+	require.NoError(t, l.setMetrics(&r, cfg))
+	assert.Equal(t, sim.Counts{2: 1}, r.Deaths.Pool)
+	recovery, _ := r.Value("t_recover")
+	assert.Equal(t, 2.0, recovery)
+}

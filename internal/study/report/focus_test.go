@@ -14,6 +14,7 @@ import (
 
 func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 	const detection = "detect_first detect_dead detect_last false_positives false_alarm_rate"
+	const incident = "pool_deaths private_deaths still_dead t_recover failed_probes"
 	for _, c := range []struct{ flags, fault, leading, plotted string }{
 		{"--loss 0,1%", "crash 10%", "coverage traffic", "t_last"},
 		{"", "crash 0,80%", "coverage traffic", "coverage"},
@@ -23,7 +24,11 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 		{"--membership swim --messages 0", "crash 0,10%", detection, "detect_dead"},
 		{"--membership swim --param interval=1s,2s", "", "false_positives false_alarm_rate", "member_load"},
 		{"--membership swim --messages 0 --until 30s", "pause 7 for 0s,20s",
-			"false_alarms false_positives", "false_alarm_rate"},
+			incident + "$", "pool_deaths"},
+		{"--preset consul-lan -n 10", "cut 2 <-> rest for 1s,2s", incident + "$", "failed_probes"},
+		{"--preset consul-lan -n 10 --messages 1", "partition 1..3 for 1s,2s", incident + " coverage", "t_last"},
+		{"--preset consul-lan -n 10", "crash 2 for 20s,30s", "detect_last " + incident + "$", "detect_dead"},
+		{"--preset cassandra -n 10", "lag 2 by 1s,2s", "pool_deaths private_deaths still_dead$", "pool_deaths"},
 		{"--membership hyparview", "crash 20%,30%", "detect_last components coverage", "detect_last"},
 		{"--membership static,swim", "crash 0,80%", detection, "coverage"},
 		{"--protocol pushsum -n 10,20", "", "end_time variance_factor relative_error", "end_time"},

@@ -1,0 +1,81 @@
+package incident
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/files/nodename"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+)
+
+func TestWhoNamesOnlyNodesThatStandOut(t *testing.T) {
+	scattered := sim.Counts{}
+	for id := 100; id < 140; id += 2 {
+		scattered[id] = 1
+	}
+	var s Summary
+
+	assert.Empty(t, s.Who(nil))
+	assert.Equal(t, "nodes 1..3, 9", s.Who(sim.Counts{1: 4, 2: 3, 3: 1, 9: 1}))
+	assert.Equal(t, "node 7 (and rarely 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
+	assert.Equal(t, "20 different nodes", s.Who(scattered))
+
+	scattered[7] = 6
+	assert.Equal(t, "21 different nodes", s.Who(scattered), "node 7 has less than a quarter of the total")
+
+	s.Names = nodename.Table{Names: []string{"oak", "yew"}}
+	assert.Equal(t, "nodes oak and yew", s.Who(sim.Counts{1: 1, 2: 1}))
+}
+
+func TestSentences(t *testing.T) {
+	runWith := func(deaths, stillDead sim.Deaths, recovery ...float64) (run experiment.Run) {
+		run.Deaths, run.StillDead = deaths, stillDead
+		for _, seconds := range recovery {
+			run.Set("t_recover", seconds)
+		}
+		return run
+	}
+	var none sim.Deaths
+	ofPool := sim.Deaths{Pool: sim.Counts{7: 1}}
+	private := sim.Deaths{Private: sim.Counts{1: 2, 2: 1}, Believers: sim.Counts{7: 3}}
+
+	for name, c := range map[string]struct {
+		runs       []experiment.Run
+		drawsNodes bool
+		want       []string
+	}{
+		"no death": {
+			runs: []experiment.Run{runWith(none, none, 0)},
+			want: []string{"The pool declared no live member dead."},
+		},
+		"a private opinion that ends during the faults": {
+			runs: []experiment.Run{runWith(private, none, 0)},
+			want: []string{
+				"The pool declared no live member dead.",
+				"Only node 7 believed that nodes 1, 2 had died (3 deaths).",
+				"The pool had recovered fully when the last fault ended.",
+			},
+		},
+		"one run does not recover": {
+			runs: []experiment.Run{runWith(ofPool, ofPool), runWith(ofPool, none, 8), runWith(none, none, 0)},
+			want: []string{
+				"The pool declared node 7 dead (2 deaths in 2 of 3 runs).",
+				"At the end of 1 of 3 runs, the pool still listed node 7 as dead.",
+				"In the other runs, the pool recovered fully, 4 s after the last fault (at worst 8 s).",
+			},
+		},
+		"random faults without an end": {
+			runs:       []experiment.Run{runWith(ofPool, none), runWith(ofPool, none)},
+			drawsNodes: true,
+			want: []string{
+				"The pool declared some nodes dead (1 death per run).",
+				"At the end, no live member was listed as dead.",
+				"The faults draw other nodes in each run, so only --runs 1 can name them.",
+			},
+		},
+	} {
+		assert.Equal(t, c.want, Summarize(c.runs, Context{Unit: "s", DrawsNodes: c.drawsNodes}).Sentences(), name)
+	}
+}
