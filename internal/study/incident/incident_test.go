@@ -22,6 +22,9 @@ func TestWhoNamesOnlyNodesThatStandOut(t *testing.T) {
 	assert.Equal(t, "node 7 (and rarely 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
 	assert.Equal(t, "20 different nodes", s.Who(scattered))
 
+	assert.Equal(t, "4 different nodes", s.victims(sim.Counts{1: 1, 3: 1, 5: 1, 7: 1}))
+	assert.Equal(t, "nodes 1..4", s.victims(sim.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
+
 	scattered[7] = 6
 	assert.Equal(t, "21 different nodes", s.Who(scattered), "node 7 has less than a quarter of the total")
 

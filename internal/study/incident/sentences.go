@@ -32,7 +32,7 @@ func (s Summary) PrivateSentence() string {
 		return ""
 	}
 	return fmt.Sprintf("Only %s believed that %s had died (%s).",
-		s.believers(s.Deaths), s.Who(s.Deaths.Private), s.howOften(s.Deaths.Private, s.PrivateRuns))
+		s.believers(s.Deaths), s.victims(s.Deaths.Private), s.howOften(s.Deaths.Private, s.PrivateRuns))
 }
 
 // StillDeadSentence says who is listed as dead at the end, and by whom. It returns "" if nobody is.

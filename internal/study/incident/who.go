@@ -3,6 +3,7 @@ package incident
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
@@ -35,6 +36,21 @@ func (s Summary) Who(counts sim.Counts) string {
 
 // idsVary reports whether the faults hit other nodes in each run, so that no ID is worth naming.
 func (s Summary) idsVary() bool { return s.DrawsNodes && s.Runs > 1 }
+
+// victims names the members that a minority believed dead. Most such members are a matter of chance, so it only counts
+// them unless they form a few ranges.
+func (s Summary) victims(counts sim.Counts) string {
+	const maxRanges = 3
+	if len(counts) == 0 || s.idsVary() {
+		return s.Who(counts)
+	}
+
+	ranges := strings.Split(text.Ranges(mainNodes(counts)), ",")
+	if len(ranges) > maxRanges {
+		return text.Count(len(counts), "different node")
+	}
+	return s.Who(counts)
+}
 
 // canName reports whether Who names nodes, instead of counting them. counts must not be empty.
 func (s Summary) canName(counts sim.Counts) bool {
