@@ -29,6 +29,9 @@ type Chart struct {
 	// Panels, unless nil, are drawn in place of Series. Series then only determines the legend.
 	Panels []Panel
 
+	// Data, unless nil, is what WriteCSV writes in place of the curves that are drawn.
+	Data []Series
+
 	Warn WarnFunc
 }
 
@@ -72,6 +75,9 @@ type Series struct {
 	XLow, XHigh []float64
 
 	Apart bool // the points are not joined
+
+	// Grade, unless zero, chooses the color. In a chart with Rows, the series is the legend's entry for such bars.
+	Grade Grade
 
 	// Labels, unless nil, has a text to write beside each point. A point whose text is empty gets neither a marker nor
 	// error bars.

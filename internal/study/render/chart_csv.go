@@ -16,7 +16,7 @@ import (
 func (c Chart) WriteCSV(out io.Writer) error {
 	w := textfile.NewCSVWriter(out)
 	w.Write(c.columns())
-	for i, s := range c.drawnSeries() {
+	for i, s := range c.writtenSeries() {
 		identity := append([]string{strconv.Itoa(i + 1), s.Name}, s.Keys...)
 		identity = mapped(identity, plainCell)
 		for k, x := range s.X {
@@ -27,6 +27,13 @@ func (c Chart) WriteCSV(out io.Writer) error {
 		}
 	}
 	return w.Flush()
+}
+
+func (c Chart) writtenSeries() []Series {
+	if c.Data != nil {
+		return c.Data
+	}
+	return c.drawnSeries()
 }
 
 // pointCells returns the cells that describe point k of a series.

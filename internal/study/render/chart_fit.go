@@ -61,6 +61,9 @@ const (
 
 // plotHeightAt returns the height of the plot if its curves get a share of their usual height.
 func (c Chart) plotHeightAt(share float64) float64 {
+	if c.hasRows() {
+		return c.panelsHeight(max(share*usualRowHeight, minRowHeight))
+	}
 	if c.Panels != nil {
 		return c.panelsHeight(share * c.usualSubplotHeight())
 	}

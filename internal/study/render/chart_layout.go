@@ -158,8 +158,11 @@ func (l *chartLayout) measureWidth() {
 	}
 }
 
-// widestYTick returns the width of the widest tick label of all y axes.
+// widestYTick returns the width of the widest label of all y axes, whether they have ticks or rows.
 func (l *chartLayout) widestYTick() (widest float64) {
+	for _, row := range l.chart.allRows() {
+		widest = max(widest, l.measurer.width(l.rowLabel(row)))
+	}
 	for _, y := range l.yScales() {
 		for _, t := range y.ticks {
 			widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
@@ -343,6 +346,11 @@ func (l *chartLayout) describe() {
 	}
 
 	l.figure.name = cmp.Or(strings.TrimSpace(l.chart.Title), "Chart")
+	if l.chart.hasRows() {
+		l.figure.summary = l.rowsSummary(names)
+		return
+	}
+
 	yScales := []scale{l.plot.y}
 	if l.chart.hasOwnAxes() {
 		yScales = l.yScales()

@@ -55,16 +55,28 @@ func styleOf(index int, markPoints bool) curveStyle {
 // colors are dark, its curves always differ in their dashes, and they also have markers if there are many.
 func (c Chart) style(index int) curveStyle {
 	const maxLuminance, fewCurves = 0.22, 4
+	s := styleOf(index, c.Points && !c.isSized()) // the style for a chart without marked points has the dashes
+	if grade := c.gradeOf(index); grade != 0 {
+		s.color = grade.look().color
+		s.dash = grade.look().dash
+	}
 	if !c.isSized() {
-		return styleOf(index, c.Points)
+		return s
 	}
 
-	s := styleOf(index, false) // the style for a chart without marked points has the dashes
 	s.alwaysMarked = len(c.Series) > fewCurves
 	for s.color.luminance() > maxLuminance {
 		s.color = s.color.mix(black(), 0.05)
 	}
 	return s
+}
+
+// gradeOf returns the Grade of the series with the given index, or zero if there is no such series.
+func (c Chart) gradeOf(index int) Grade {
+	if index >= len(c.Series) {
+		return 0
+	}
+	return c.Series[index].Grade
 }
 
 // A marker is the shape of a marked point.
@@ -148,7 +160,7 @@ func (s curveStyle) mark(at point, title string) shape {
 const bandOpacity = 0.17
 
 // A legend names the curves, and never covers them. It is to the right of the plot by default. It is below the plot
-// if the names fit into one row, if they have no room at the right, or if the chart has a Size.
+// if the names fit into one row, if they have no room at the right, or if the chart has a Size or Rows.
 type legend struct {
 	spacing
 	chart       Chart
@@ -195,7 +207,7 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	fitsOneRow := n <= maxInOneRow && n <= maxColumns
 	oneColumnHeight := l.rowTop(n) // l.columns is still 1
 	lacksRoomBeside := widest > maxBeside || oneColumnHeight > height
-	l.below = fitsOneRow || lacksRoomBeside || c.isSized()
+	l.below = fitsOneRow || lacksRoomBeside || c.isSized() || c.hasRows()
 	if l.below {
 		rows := divideUp(n, maxColumns)
 		l.columns = divideUp(n, rows) // four names become two and two, not three and one
@@ -260,9 +272,15 @@ func (l legend) draw(f *figure, corner point) {
 }
 
 // sample returns a piece of the series with the given index, from left to right: its band, its line and its marker,
-// as far as the series has them.
+// as far as the series has them. In a chart with rows, it returns a bar.
 func (l legend) sample(index int, left, right point) (shapes []shape) {
 	s := l.chart.Series[index]
+	if l.chart.hasRows() {
+		bar := Bar{Grade: s.Grade}.draw(left, right, 0.9*l.rowHeight)
+		bar.class = "sample"
+		return []shape{bar}
+	}
+
 	style := l.chart.style(index)
 	isJoined := (len(s.X) > 1 || l.chart.Steps) && !s.Apart
 

@@ -21,6 +21,10 @@ func (c *Chart) FitLogAxes() (notes []string) {
 		c.X.Log = false
 		notes = append(notes, "the x axis is not logarithmic, because it has names")
 	}
+	if c.Y.Log && c.hasRows() {
+		c.Y.Log = false
+		notes = append(notes, "the y axis is not logarithmic, because it has names")
+	}
 	x, _ := c.allValues()
 	notes = append(notes, c.X.fitLog("x", x)...)
 

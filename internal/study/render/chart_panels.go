@@ -28,6 +28,18 @@ type Subplot struct {
 	// Y, unless nil, is the subplot's own y axis, in place of Chart.Y. Either all subplots have one or none, and a
 	// chart with such subplots has a single panel.
 	Y *Axis
+
+	// Rows, unless nil, are drawn in place of Series. Either all subplots have them or none.
+	Rows *Rows
+}
+
+// slots returns the height of the subplot in slots. All slots of a chart are equally high. A row takes one slot, and
+// so does a plot of curves.
+func (s Subplot) slots() float64 {
+	if s.Rows == nil {
+		return 1
+	}
+	return float64(max(minRowSlots, len(s.Rows.All)))
 }
 
 const (
@@ -73,9 +85,9 @@ func (s spacing) titleHeight(subplot Subplot) float64 {
 	return s.subplotTitle
 }
 
-// panelsHeight returns the total height of the panels for a given height of each subplot. It excludes the tick
+// panelsHeight returns the total height of the panels for a given height of a slot. It excludes the tick
 // labels below the last subplot.
-func (c Chart) panelsHeight(subplot float64) float64 {
+func (c Chart) panelsHeight(slot float64) float64 {
 	s := c.spacing()
 	height := -s.subplotGap // the loop adds a gap below each subplot, but the last subplot has none
 	for n, p := range c.Panels {
@@ -84,7 +96,7 @@ func (c Chart) panelsHeight(subplot float64) float64 {
 		}
 		height += s.band * float64(len(c.bandRows(n)))
 		for _, plot := range p.Plots {
-			height += s.titleHeight(plot) + subplot + s.subplotGap
+			height += s.titleHeight(plot) + slot*plot.slots() + s.subplotGap
 		}
 	}
 	return height
@@ -100,12 +112,17 @@ func (c Chart) bandRows(n int) []Band {
 	return c.Panels[n].Bands
 }
 
-// subplotHeight returns the height of each plot of a panel.
-func (l *chartLayout) subplotHeight() float64 {
-	c := l.chart
-	subplots := len(c.Panels) * len(c.Panels[0].Plots)
-	titlesAndGaps := c.panelsHeight(0)
-	return (l.plot.height - titlesAndGaps) / float64(subplots)
+// slotHeight returns the height of each row, or of each plot of curves, in the panels.
+func (l *chartLayout) slotHeight() float64 {
+	slots := 0.0
+	for _, p := range l.chart.Panels {
+		for _, subplot := range p.Plots {
+			slots += subplot.slots()
+		}
+	}
+
+	titlesAndGaps := l.chart.panelsHeight(0)
+	return (l.plot.height - titlesAndGaps) / slots
 }
 
 // yScales returns the y axis of the plot. For a chart with panels, it returns one axis for each subplot of a panel.
@@ -115,8 +132,11 @@ func (l *chartLayout) yScales() (scales []scale) {
 	if c.Panels == nil {
 		return []scale{l.plot.y}
 	}
+	if c.hasRows() {
+		return make([]scale, len(c.Panels[0].Plots)) // axes without ticks
+	}
 	if c.hasOwnAxes() {
-		return mapped(c.parts(), func(part Chart) scale { return newOwnScale(part, l.subplotHeight()) })
+		return mapped(c.parts(), func(part Chart) scale { return newOwnScale(part, l.slotHeight()) })
 	}
 
 	for i := range c.Panels[0].Plots {
@@ -126,7 +146,7 @@ func (l *chartLayout) yScales() (scales []scale) {
 		for _, p := range c.Panels {
 			together.Series = append(together.Series, p.Plots[i].Series...)
 		}
-		most := ticksFor(l.subplotHeight(), mostSubplotTicks)
+		most := ticksFor(l.slotHeight(), mostSubplotTicks)
 		scales = append(scales, newYScale(together, most))
 	}
 	return scales
@@ -163,7 +183,6 @@ func (s *scale) clearZero(height float64) (labels int) {
 // drawPanels fills the plot with the panels. In a chart with a Size, only the last plot has labels on its x axis.
 func (l *chartLayout) drawPanels() {
 	top := l.plot.at.y
-	height := l.subplotHeight()
 	scales := l.yScales()
 	writeTitle := func(title line, baseline float64) {
 		title.at = point{l.plot.at.x, baseline}
@@ -182,6 +201,7 @@ func (l *chartLayout) drawPanels() {
 		}
 
 		for i, subplot := range p.Plots {
+			height := l.slotHeight() * subplot.slots()
 			top += l.titleHeight(subplot)
 			writeTitle(line{text: subplot.Title, size: legendSize, color: titleColor()}, top-tickLength)
 			for _, band := range p.Bands {
@@ -196,10 +216,18 @@ func (l *chartLayout) drawPanels() {
 			part.plot.y = scales[i]
 			part.plot.x.isUnlabeled = l.chart.isSized() && !isLast
 			part.drawAxes()
-			part.drawSeries(subplot.Series, subplot.Entries)
+			part.drawSubplot(subplot)
 			top += height + l.subplotGap
 		}
 	}
+}
+
+func (l *chartLayout) drawSubplot(s Subplot) {
+	if s.Rows != nil {
+		l.drawRows(s.Rows.All)
+		return
+	}
+	l.drawSeries(s.Series, s.Entries)
 }
 
 // labelBand writes the label where the band begins, or further left if the label would stick out of the plot.

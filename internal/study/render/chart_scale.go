@@ -121,6 +121,10 @@ func (c Chart) marked() bool {
 // drawnValues returns the values that the axes must cover: the coordinates of the drawn points, and the ends of their
 // bands and error bars.
 func (c Chart) drawnValues() (x, y []float64) {
+	if c.hasRows() {
+		return c.rowValues()
+	}
+
 	for _, s := range c.drawnSeries() {
 		for k := range s.X {
 			if !c.X.canShow(s.X[k]) || !c.Y.canShow(s.Y[k]) {

@@ -121,7 +121,7 @@ func (f *figure) resize(size Size) {
 
 	actual := Size{Width: f.width / size.points(), Height: f.height / size.points(), Unit: size.Unit}
 	if actual.String() != size.String() { // the strings are rounded, so rounding errors do not count
-		f.warn.printf("the plot is %v, because its parts do not fit into %v; use fewer curves or panels, or "+
+		f.warn.printf("the plot is %v, because its parts do not fit into %v; use fewer curves, rows or panels, or "+
 			"shorter texts", actual, size)
 	}
 }
