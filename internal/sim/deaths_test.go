@@ -66,7 +66,8 @@ func TestPoolDeathThatIsRefutedWhileItSpreads(t *testing.T) {
 	r := deathsAt(d, 6, nil)
 	assert.Equal(t, Counts{5: 1}, r.Deaths.Pool)
 	assert.Equal(t, []Period{
-		{5, Suspected, 1, 2}, {5, DeadForFew, 2, 4}, {5, DeadForPool, 4, 5}, {5, DeadForFew, 5, 6},
+		{5, Suspected, 1, 2, false}, {5, DeadForFew, 2, 4, false},
+		{5, DeadForPool, 4, 5, false}, {5, DeadForFew, 5, 6, true},
 	}, r.Periods)
 }
 

@@ -36,6 +36,9 @@ type Period struct {
 	Level Level   `json:"level"`
 	From  float64 `json:"from"`
 	Until float64 `json:"until"`
+
+	// IsOpen says that the run ended before the period. Until cannot tell that, because a run may end at a recovery.
+	IsOpen bool `json:"open,omitzero"`
 }
 
 // timeline records the ListingCurves and the periods of a run. All its times are in ns. The methods that record
@@ -156,6 +159,7 @@ func (t *timeline) periods(end, unit time.Duration) []Period {
 	all := append([]Period{}, t.ended...)
 	for _, period := range t.current {
 		period.Until = max(period.From, float64(end))
+		period.IsOpen = true
 		all = append(all, period)
 	}
 	slices.SortStableFunc(all, func(a, b Period) int { return cmp.Compare(a.Node, b.Node) })
