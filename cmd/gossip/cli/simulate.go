@@ -135,7 +135,8 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	charts := []string{report.SweepChart, report.CoverageChart, report.TimelineChart}
 	fs.Var(flags.Choice(&o.Chart, charts...), "chart",
 		"`kind` of --plot without --per and --against: sweep (a metric against the first swept number), cdf (the "+
-			"distribution of delivery times) or timeline (suspected and dead members) (default: what fits the runs)")
+			"distribution of delivery times) or timeline (suspected and dead members; with --runs 1, a row for each) "+
+			"(default: what fits the runs)")
 	o.Chart = "" // flags.Choice has made the first kind the default, but the default depends on the runs
 	fs.Lookup("chart").DefValue = ""
 

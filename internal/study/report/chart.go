@@ -31,6 +31,8 @@ type Figure struct {
 	plots [][]sim.Metric // the metrics in each plot, from top to bottom; nil unless it is a series or has several
 
 	names map[string]string // maps the default name of each curve to the name that the user gave it
+
+	omitsLegend bool // all curves have empty names
 }
 
 // A figureKind says what a point of a figure stands for.
@@ -63,11 +65,16 @@ func (f Figure) isPossibleAt(p scenario.Point) bool {
 // A single empty string removes the legend.
 func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
 	defaults := f.curveNames(d)
+	if f.namesSplitCurves(names) {
+		defaults = []string{affectedCurve, healthyCurve}
+	}
+
 	switch {
 	case len(names) == 0:
 		return nil
 	case len(names) == 1 && names[0] == "":
-		names = make([]string, len(defaults))
+		f.omitsLegend = true
+		return nil
 	case len(names) == 1 && len(defaults) > 1:
 		names = strings.Split(names[0], ",")
 	}
@@ -93,7 +100,7 @@ func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
 func (f Figure) curveNames(d *experiment.Design) (names []string) {
 	switch f.kind {
 	case timelineFigure:
-		return []string{affectedCurve, healthyCurve}
+		return levelNames()
 	case seriesFigure:
 		return f.seriesNames(d)
 	}
@@ -109,6 +116,9 @@ func (f Figure) curveNames(d *experiment.Design) (names []string) {
 
 // legendName takes the default name of a curve, and returns the name that the legend shows.
 func (f Figure) legendName(defaultName string) string {
+	if f.omitsLegend {
+		return ""
+	}
 	if name, isGiven := f.names[defaultName]; isGiven {
 		return name
 	}

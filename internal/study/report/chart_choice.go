@@ -215,7 +215,8 @@ var (
 		return m.Name == "test_error_10"
 	}}
 	membersOverTime = timeChart{"suspected and dead members", "", func(m sim.Metric) bool {
-		return strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
+		isAboutDeaths := slices.Contains([]string{"pool_deaths", "private_deaths", "still_dead", "t_recover"}, m.Name)
+		return isAboutDeaths || strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
 	}}
 )
 

@@ -15,8 +15,8 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// The curves of a timeline.
-const affectedCurve, healthyCurve = "affected by a fault", "healthy"
+// The titles of the plots that count members.
+const suspectedPlot, deadPlot = "suspected", "declared dead"
 
 const (
 	maxPanels = 6
@@ -59,7 +59,7 @@ func checkTimeline(d *experiment.Design) error {
 func (r *Report) timelineOrSubstitute(f Figure) (render.Chart, error) {
 	switch {
 	case r.hasTimelines():
-		return r.timelineChart(f), nil
+		return r.timelineChart(f)
 	case r.design.Scenario.Chart == "" && r.hasMetric("coverage"):
 		return r.seriesChart(f.asSeries(delayClock, plotOf("coverage")))
 	}
@@ -77,8 +77,9 @@ func (r *Report) hasTimelines() bool {
 	return true
 }
 
-// timelineChart plots how many members are suspected and declared dead over time, with a panel for each point.
-func (r *Report) timelineChart(f Figure) render.Chart {
+// timelineChart plots the members that are suspected and declared dead over time, with a panel for each point. It shows
+// the members of a single run one by one, and counts those of several runs.
+func (r *Report) timelineChart(f Figure) (render.Chart, error) {
 	c := render.Chart{
 		Title:    "Members suspected and declared dead",
 		Subtitle: r.subtitleWith(nil), // the panels show the faults as bands
@@ -90,41 +91,59 @@ func (r *Report) timelineChart(f Figure) render.Chart {
 	end := 1.0 // the end of the longest run, but at least 1 second or round
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
-			end = max(end, run.Series[sim.DeadHealthy].End())
+			end = max(end, endOf(run))
 		}
 	}
 
-	for _, p := range r.Points {
-		if len(p.Runs) > 0 {
-			c.Panels = append(c.Panels, r.timelinePanel(f, p, end))
+	if r.needsSplit(f) {
+		r.drawSplit(&c, f, end)
+		return c, nil
+	}
+
+	// The curves of splitPlots come first, because users select curves by their numbers.
+	counts := r.countPanels(f.levelPlots, end)
+	c.Data = curvesOf(slices.Concat(r.countPanels(f.splitPlots, end), counts))
+	if r.design.Runs == 1 {
+		err := r.drawMembers(&c, f, end)
+		return c, err
+	}
+
+	c.Panels = counts
+	c.Series = curvesOf(counts[:1]) // not drawn; a chart with panels takes its legend from Series
+	c.Caption = r.timelineCaption(levelsMeaning, r.peaksMeaning(end), "With --runs 1, each member has a row.")
+	return c, nil
+}
+
+// endOf returns the time at which a run with a timeline ended.
+func endOf(run experiment.Run) float64 { return run.Series[sim.DeadHealthy].End() }
+
+// A countPlotter returns the plots of a point for the times from 0 to end. keys holds the swept values of the point.
+type countPlotter func(p Summary, keys []string, end float64) []render.Subplot
+
+// countPanels returns a panel of curves for each point.
+func (r *Report) countPanels(plotsOf countPlotter, end float64) (panels []render.Panel) {
+	for _, p := range r.finishedPoints() {
+		point := r.newCurve(Figure{}, *p) // an empty curve that has the name and the keys of the point
+		panels = append(panels, render.Panel{
+			Title: point.Name,
+			Bands: p.addFaultBands(nil, end, false),
+			Plots: plotsOf(*p, point.Keys, end),
+		})
+	}
+	return panels
+}
+
+func curvesOf(panels []render.Panel) (curves []render.Series) {
+	for _, panel := range panels {
+		for _, plot := range panel.Plots {
+			curves = append(curves, plot.Series...)
 		}
 	}
-	c.Series = c.Panels[0].Plots[0].Series // not drawn; a chart with panels takes its legend from Series
-	c.Caption = r.timelineCaption(end)
-	return c
+	return curves
 }
 
-// timelinePanel returns the panel of a point, for the times from 0 to end.
-func (r *Report) timelinePanel(f Figure, p Summary, end float64) render.Panel {
-	point := r.newCurve(Figure{}, p) // an empty curve that has the name and the keys of the point
-	return render.Panel{
-		Title: point.Name,
-		Bands: p.addFaultBands(nil, end, false),
-		Plots: []render.Subplot{
-			f.countsPlot("suspected", point.Keys, p, sim.SuspectedAffected, sim.SuspectedHealthy, end),
-			f.countsPlot("declared dead", point.Keys, p, sim.DeadAffected, sim.DeadHealthy, end),
-		},
-	}
-}
-
-// timelineCaption returns the text below a timeline whose x axis goes from 0 to end.
-func (r *Report) timelineCaption(end float64) string {
-	peak := fmt.Sprintf("Each value is the peak within %s %s", text.Rounded(end/curveSteps), r.unitOf("time"))
-	if r.design.Runs > 1 {
-		peak += ", averaged over the runs"
-	}
-	sentences := []string{"A member counts while at least one node lists it so.", peak + "."}
-
+// timelineCaption returns the text below a timeline. It begins with the given sentences, which explain the picture.
+func (r *Report) timelineCaption(sentences ...string) string {
 	if r.design.Scenario.Text("among") != "" {
 		sentences = append(sentences, "Only the members selected by --among count.")
 	}
@@ -134,40 +153,41 @@ func (r *Report) timelineCaption(end float64) string {
 	return strings.Join(sentences, " ")
 }
 
-// countsPlot plots the numbers of affected and healthy members, averaged over the runs of a point. keys holds the
-// swept values of that point.
-func (f Figure) countsPlot(
-	title string, keys []string, p Summary, affected, healthy string, end float64,
-) render.Subplot {
-	series := func(name, key string) render.Series {
-		s := render.Series{Name: f.legendName(name), Keys: slices.Concat(keys, []string{title})}
-		times, peaks := p.peaks(key, end)
-		addSeries(&s, times, peaks, sim.Metric{})
-		s.Low, s.High = nil, nil // a timeline has no intervals
-		return s
+// peaksMeaning explains the values of meanPeaks.
+func (r *Report) peaksMeaning(end float64) string {
+	peak := fmt.Sprintf("Each value is the peak within %s %s", text.Rounded(end/curveSteps), r.unitOf("time"))
+	if r.design.Runs > 1 {
+		peak += ", averaged over the runs"
 	}
-
-	return render.Subplot{Title: title, Series: []render.Series{
-		series(affectedCurve, affected),
-		series(healthyCurve, healthy),
-	}}
+	return peak + "."
 }
 
-// peaks divides the times from 0 to end into even steps, and returns the peak of a curve within each.
-func (p Summary) peaks(key string, end float64) (times []float64, peaks []*Stat) {
+// meanPeaks divides the times from 0 to end into even steps. It returns the peak of a run's curve within each step,
+// averaged over the runs of the point.
+func (p Summary) meanPeaks(curveOf func(experiment.Run) sim.Curve, end float64) (s render.Series) {
+	var curves []sim.Curve
+	for _, run := range p.Runs {
+		curves = append(curves, curveOf(run))
+	}
+
+	var times []float64
+	var peaks []*Stat
 	previous := 0.0
 	for step := range curveSteps + 1 {
 		at := end * float64(step) / curveSteps
 		var values []float64
-		for _, run := range p.Runs {
-			values = append(values, run.Series[key].Peak(previous, at))
+		for _, curve := range curves {
+			values = append(values, curve.Peak(previous, at))
 		}
 
 		times = append(times, at)
 		peaks = append(peaks, p.statOfRuns(values))
 		previous = at
 	}
-	return times, peaks
+
+	addSeries(&s, times, peaks, sim.Metric{})
+	s.Low, s.High = nil, nil // a timeline has no intervals
+	return s
 }
 
 // faultBands returns the intervals in which faults are active at any point, up to the time end.

@@ -1,0 +1,60 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/render"
+)
+
+// This file has the timeline that splits the members into those that a fault names and the others. Its curves are part
+// of the CSV of every timeline. They are drawn only for the sweep parts of earlier releases, which have no periods, and
+// for a --legend that names these two curves.
+
+const affectedCurve, healthyCurve = "affected by a fault", "healthy"
+
+// namesSplitCurves reports whether the values of --legend are meant for the affected and the healthy members.
+func (f Figure) namesSplitCurves(names []string) bool {
+	if len(names) == 1 {
+		names = strings.Split(names[0], ",")
+	}
+	return f.kind == timelineFigure && len(names) == 2
+}
+
+// needsSplit reports whether the timeline must show the affected and the healthy members, instead of the levels.
+func (r *Report) needsSplit(f Figure) bool {
+	lacksPeriods := func(run experiment.Run) bool { return run.Periods == nil }
+	isFromEarlierRelease := func(p Summary) bool { return slices.ContainsFunc(p.Runs, lacksPeriods) }
+	_, isNamed := f.names[affectedCurve]
+	return isNamed || slices.ContainsFunc(r.Points, isFromEarlierRelease)
+}
+
+// splitPlots plots the numbers of affected and healthy members of a point. keys holds the swept values of the point.
+func (f Figure) splitPlots(p Summary, keys []string, end float64) []render.Subplot {
+	curve := func(state, name, key string) render.Series {
+		s := p.meanPeaks(func(run experiment.Run) sim.Curve { return run.Series[key] }, end)
+		s.Name = f.legendName(name)
+		s.Keys = slices.Concat(keys, []string{state})
+		return s
+	}
+	plot := func(state, affected, healthy string) render.Subplot {
+		return render.Subplot{Title: state, Series: []render.Series{
+			curve(state, affectedCurve, affected),
+			curve(state, healthyCurve, healthy),
+		}}
+	}
+
+	return []render.Subplot{
+		plot(suspectedPlot, sim.SuspectedAffected, sim.SuspectedHealthy),
+		plot(deadPlot, sim.DeadAffected, sim.DeadHealthy),
+	}
+}
+
+// drawSplit fills a timeline with the splitPlots of each point.
+func (r *Report) drawSplit(c *render.Chart, f Figure, end float64) {
+	c.Panels = r.countPanels(f.splitPlots, end)
+	c.Series = c.Panels[0].Plots[0].Series // not drawn; a chart with panels takes its legend from Series
+	c.Caption = r.timelineCaption("A member counts while at least one node lists it so.", r.peaksMeaning(end))
+}
