@@ -25,7 +25,7 @@ func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 		swim + "--reliability 0.9":        "--reliability is for choosing a protocol",
 		swim + "--detect 10":              "it needs a unit",
 		swim + "--false-alarms 1/day":     "1/cluster/day",
-		swim + "--preset cassandra":       "start from consul-lan, consul-wan or memberlist-local",
+		swim + "--preset cassandra":       "start from consul-lan, consul-wan, loki or memberlist-local",
 		swim + "--param verify=true":      "is not a setting of memberlist",
 		swim + "--param suspicion=0":      "swim_suspicion",
 		swim + "--param suspicion=3,4":    "one value for each setting",

@@ -132,6 +132,7 @@ func (r membershipResult) WriteText(p text.Page) error {
 	var names text.Table
 	names.Row(header...)
 	for _, row := range r.otherNameRows() {
+		row[0] = strings.TrimPrefix(row[0], r.Name+"_") // with full names, the table of swim exceeds 80 columns
 		names.Row(row...)
 	}
 	return names.Write(p)

@@ -14,7 +14,6 @@ import (
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/pflag"
 
-	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
@@ -105,7 +104,7 @@ func (f *scenarioFile) setKey(key []string, values map[string]any) error {
 
 // decodeTOML returns the values of the file, and its keys in their order.
 func (f *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ error) {
-	if err := f.refuseConsul(); err != nil {
+	if err := f.refuseOtherSystems(); err != nil {
 		return nil, nil, err
 	}
 	if err := textfile.CheckTOML(f.text); err != nil {
@@ -124,21 +123,6 @@ func (f *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ e
 		keys = append(keys, key)
 	}
 	return values, keys, nil
-}
-
-// consulPattern matches the keys of a Consul agent's configuration, in HCL or JSON. A scenario has none of these keys.
-var consulPattern = lazyre.New(`(?m)^(\s*|\s*\{.*)"?(gossip_[lw]an|datacenter|data_dir|retry_join)"?\s*[={:]`)
-
-// refuseConsul returns an error if the file is a configuration of Consul, and nil otherwise.
-func (f *scenarioFile) refuseConsul() error {
-	outsideParams, _, _ := strings.Cut(f.text, "["+paramsKey+"]") // a user's parameter may have any name
-	if !consulPattern().MatchString(outsideParams) {
-		return nil
-	}
-	return problem.Usagef("%s is a configuration of Consul, not a scenario", f.path).
-		WithHint("give each setting of its gossip_lan block as a parameter, like\n" +
-			"--preset consul-lan --param probe_interval=2s --param suspicion_mult=6\n" +
-			"for gossip_wan, use --preset consul-wan")
 }
 
 // syntaxError returns the error for invalid TOML. A large seed gets an error of its own, because seeds may exceed

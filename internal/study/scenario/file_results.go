@@ -23,7 +23,7 @@ func (f *scenarioFile) decodeResults() (values map[string]any, keys [][]string, 
 	// The standard library checks the syntax first. Unlike gjson, it limits the depth, and says what is wrong.
 	if err := json.Unmarshal([]byte(f.text), new(struct{})); err != nil {
 		invalid := problem.Usagef("%s is not valid JSON: %v", f.path, err).WithHint(hint)
-		return nil, nil, cmp.Or[error](f.refuseConsul(), invalid) // the error about Consul, if any, helps more
+		return nil, nil, cmp.Or[error](f.refuseOtherSystems(), invalid) // the first error, if any, helps more
 	}
 
 	results := gjson.Parse(f.text)
@@ -35,7 +35,7 @@ func (f *scenarioFile) decodeResults() (values map[string]any, keys [][]string, 
 	case !results.Get("points").IsArray():
 		noResults := problem.Usagef("%s is JSON, but has no results of gossip simulate or gossip run", f.path).
 			WithHint(hint)
-		return nil, nil, cmp.Or[error](f.refuseConsul(), noResults)
+		return nil, nil, cmp.Or[error](f.refuseOtherSystems(), noResults)
 	case !stored.IsObject():
 		return nil, nil, problem.Usagef("%s has no scenario; earlier versions did not record it", f.path).
 			WithHint("give the flags that its points list under params, and its seed")

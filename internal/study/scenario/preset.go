@@ -73,6 +73,10 @@ func parsePreset(name, content string) Preset {
 
 // LookupPreset returns the preset with a name. Its error suggests similar names.
 func LookupPreset(name string) (Preset, error) {
+	if text.SameName(name, "mimir") {
+		name = "loki" // the two products share their code for memberlist, and its defaults
+	}
+
 	all := Presets()
 	if i := slices.IndexFunc(all, func(p Preset) bool { return text.SameName(p.Name, name) }); i >= 0 {
 		return all[i], nil
