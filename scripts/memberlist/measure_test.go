@@ -24,8 +24,8 @@ import (
 )
 
 var (
-	scenario  = flag.String("scenario", "", "what to measure: idle, crash, pause, partition, event or incident")
-	config    = flag.String("config", "lan", "memberlist's configuration: lan, wan or local")
+	scenario  = flag.String("scenario", "", "what to measure: idle, crash, pause, partition, split, event or incident")
+	config    = flag.String("config", "lan", "memberlist's configuration: lan, wan, local, loki or mimir")
 	nodes     = flag.Int("n", 100, "number of nodes")
 	runs      = flag.Int("runs", 1, "number of clusters")
 	repeats   = flag.Int("repeats", 1, "measurements in each cluster")
@@ -167,7 +167,7 @@ func (c *cluster) spreadExchanges() {
 func (m *member) start(t *testing.T) {
 	newConfig, known := map[string]func() *memberlist.Config{
 		"lan": memberlist.DefaultLANConfig, "wan": memberlist.DefaultWANConfig,
-		"local": memberlist.DefaultLocalConfig,
+		"local": memberlist.DefaultLocalConfig, "loki": dskitConfig, "mimir": dskitConfig,
 	}[*config]
 	if !known {
 		t.Fatalf("unknown -config %q", *config)
@@ -178,6 +178,7 @@ func (m *member) start(t *testing.T) {
 	cfg.Delegate, cfg.Events, cfg.DisableTcpPings = m, m, !*tcp
 	cfg.SuspicionMult = cmp.Or(*suspicion, cfg.SuspicionMult)
 	m.probeInterval, cfg.MetricLabels = cfg.ProbeInterval, []metrics.Label{{Name: "node", Value: m.name}}
+	m.useDskitTransport(cfg)
 	if *encrypt {
 		cfg.SecretKey = make([]byte, 32)
 	}
@@ -223,6 +224,8 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	switch *scenario {
 	case "partition":
 		figures = c.partition()
+	case "split":
+		figures = c.split()
 	case "incident":
 		figures = c.incident()
 	case "crash":
