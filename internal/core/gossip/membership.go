@@ -133,6 +133,9 @@ type MembershipSetup struct {
 	// peer, and reports when such a link breaks.
 	StandingLinks bool
 
+	// HasLargePackets says that the packets of the real system are not limited to the size of a datagram.
+	HasLargePackets bool
+
 	// SettlePeriods is the number of periods that the membership's statistics need to converge; 0 if it keeps none.
 	SettlePeriods int
 

@@ -156,6 +156,7 @@ func (p *Protocol) ParamNotes() []string {
 // Notes returns what the user should know about a run, see Extension.Notes and MembershipInfo.Notes. A run without
 // messages has no notes about its protocol.
 func (p *Protocol) Notes(w Workload) (notes []string) {
+	w.HasLargePackets = p.membershipSetup.HasLargePackets
 	if p.info.Notes != nil && w.Messages > 0 {
 		for _, note := range p.info.Notes(p.values, w) {
 			notes = append(notes, "with protocol "+p.info.Name+", "+note)

@@ -16,8 +16,11 @@ type Workload struct {
 	Bandwidth int64 // the bandwidth of each link, in bytes per second; 0 means unlimited
 
 	LosesPackets bool // links or faults drop packets at random
+	CutsUDP      bool // a fault drops only datagrams
 	HasOutages   bool // faults stop nodes or links for a while
 	ChangesTexts bool // nodes corrupt messages that have no signatures
+
+	HasLargePackets bool // see MembershipSetup.HasLargePackets; Protocol.Notes sets this field
 }
 
 // Backlog returns the largest number of the run's messages that wait in a queue, if the queue needs the given number of

@@ -25,10 +25,11 @@ func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 		"consul-lan --param event_fanout=5":                                  "swim_fanout=3 event_fanout=5",
 		"cassandra --param phi_convict_threshold=5,12 --param num_tokens=4":  "phi_threshold=12 phi_tokens=4",
 		"chitchat --param gossip_interval=2s --param sampling_window_size=9": "phi_interval=2s phi_window=9",
+		"consul-lan --param gossip_interval=100ms":                           "swim_gossip_interval=100ms event_interval=100ms",
+
 		"loki": "swim_interval=5s swim_tcp=false swim_reconnect=0s event_piggyback=5s",
 		"Mimir --param retransmit_factor=8 --param rejoin_interval=20s": "event_retransmit=8 swim_reconnect=20s",
 		"loki --param pull_push_interval=10s --param stream_timeout=5s": "swim_sync=10s swim_tcp_timeout=5s",
-		"consul-lan --param gossip_interval=100ms":                      "swim_gossip_interval=100ms event_interval=100ms",
 	} {
 		d, err := Parse(strings.Fields("--preset " + line)...)
 		require.NoError(t, err, line)

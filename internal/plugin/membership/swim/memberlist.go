@@ -36,10 +36,9 @@ func (s *swim) nextTick(e gossip.MemberEnv, interval time.Duration) time.Duratio
 func (s *swim) tick(e gossip.MemberEnv) {
 	s.period.Set(e, view.PeriodTimer, s.nextTick(e, s.cfg.interval))
 
-	// The parameter sync also serves as memberlist's GossipToTheDeadTime; see gossipTargets.
 	s.recentDead = slices.DeleteFunc(s.recentDead, func(id gossip.NodeID) bool {
 		m, _ := s.list.get(id)
-		return e.Now()-m.Since > s.cfg.sync
+		return e.Now()-m.Since > s.cfg.deadTime
 	})
 
 	s.probe.isNextDue = true
@@ -59,7 +58,7 @@ func (s *swim) startDueProbe(e gossip.MemberEnv) {
 
 	hasPassEnded := s.list.passes != passesBefore || target == 0
 	if hasPassEnded {
-		s.forgetBefore = e.Now() - s.cfg.sync // see isForgotten
+		s.forgetBefore = e.Now() - s.cfg.deadTime // see isForgotten
 	}
 	if target == 0 {
 		return
@@ -198,8 +197,7 @@ func (s *swim) isReconnect(from gossip.NodeID, kind *gossip.PacketKind) bool {
 func (s *swim) clusterSize() int { return (*gossipTargets)(s).Len() + 1 }
 
 // gossipTargets presents a node as the list of members that it gossips to. These are the live members, and the members
-// that were declared dead within memberlist's GossipToTheDeadTime, so that they can refute their death. The parameter
-// sync stands in for that time, because the two are equal in all three default configurations of memberlist.
+// that were declared dead within memberlist's GossipToTheDeadTime, so that they can refute their death.
 type gossipTargets swim
 
 // Len implements gossip.Peers.

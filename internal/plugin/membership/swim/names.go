@@ -41,8 +41,9 @@ func otherNames() gossip.NameTable {
 // adviceForOtherNames returns the advice for the settings of memberlist and Loki that have no parameter.
 func adviceForOtherNames() map[string]string {
 	const (
-		deadTime  = "it equals swim_sync with swim_rules=memberlist"
+		deadTime  = "it equals swim_sync with swim_rules=memberlist, and is always 30s with swim_rules=dskit"
 		transport = "the model leaves out the TCP transport of Loki and Mimir; omit this setting"
+		seeds     = "in the model, all members are seeds; omit this setting"
 		startup   = "the model's nodes know each other from the start; omit this setting"
 		ring      = "the model leaves out the hash rings of Loki and Mimir; omit this setting"
 	)
@@ -54,12 +55,14 @@ func adviceForOtherNames() map[string]string {
 		"gossip_to_dead_nodes_time": deadTime,
 		"dead_node_reclaim_time":    "the model's nodes keep their names and addresses; omit this setting",
 
+		"join_members":      seeds,
+		"rejoin_seed_nodes": seeds,
+
 		"max_concurrent_writes":  transport,
 		"acquire_writer_timeout": transport,
 		"packet_dial_timeout":    transport,
 		"packet_write_timeout":   transport,
 
-		"join_members":                startup,
 		"min_join_backoff":            startup,
 		"max_join_backoff":            startup,
 		"max_join_retries":            startup,

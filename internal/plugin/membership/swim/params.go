@@ -14,10 +14,12 @@ import (
 type config struct {
 	interval, timeout, gossipInterval, sync, reconnect time.Duration
 	tcpTimeout                                         time.Duration
+	deadTime                                           time.Duration // memberlist's GossipToTheDeadTime
 	indirect, fanout, retransmit, rings                int
 	suspicion, suspicionMax, confirmations             int
 	health, confirm, buddy, tcp, verify                bool
 	likeMemberlist                                     bool // see memberlist.go
+	likeDskit                                          bool // see dskit.go; it implies likeMemberlist
 
 	rosters   rosters
 	timeouts  map[timeoutKey]time.Duration   // the cache of suspicionTime
@@ -59,6 +61,7 @@ members.`[1:],
 		view.Neighbor, view.Accept, view.Disconnect, view.Ping, view.Ack, view.PingFor, Nack, view.News,
 		Digest, MemberList,
 	},
+	Notes:   transportNotes,
 	Prepare: prepare,
 }
 
@@ -73,6 +76,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		New:              create,
 		Period:           cfg.interval,
 		StandingLinks:    cfg.rings > 0,
+		HasLargePackets:  cfg.likeDskit,
 		SystemSize:       memberlistSize,
 		LongestDetection: cfg.longestDetection,
 		TCPTimeout:       cfg.tcpTimeoutOf,
@@ -137,8 +141,9 @@ func params() []param.Param {
 }
 
 func rulesParam() param.Param {
-	p := param.NewChoice("rules", []string{"lifeguard", "memberlist"}, "whose rules apply where the Lifeguard "+
-		"paper and hashicorp/memberlist differ, as in the effect of a node's health on its probes", lifeguard)
+	p := param.NewChoice("rules", []string{"lifeguard", "memberlist", "dskit"}, "whose rules apply where the "+
+		"Lifeguard paper and hashicorp/memberlist differ, as in the effect of a node's health on its probes; "+
+		"dskit is memberlist as Loki and Mimir use it", lifeguard)
 	p.Minor = true
 	return p
 }
@@ -178,10 +183,10 @@ func timeoutParam() param.Param {
 
 func confirmationsParam() param.Param {
 	p := param.NewInteger("confirmations", "2", 0, maxSuspicion, "number of independent confirmations that "+
-		"reduce the suspicion timeout to its minimum (K in the Lifeguard paper); with swim_rules=memberlist, "+
+		"reduce the suspicion timeout to its minimum (K in the Lifeguard paper); with memberlist's rules, "+
 		"the default is swim_suspicion minus 2", lan)
 	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
-		if !isGiven && v.Choice("rules") == "memberlist" {
+		if !isGiven && followsMemberlist(v) {
 			return int64(max(v.Int("suspicion")-2, 0)), ""
 		}
 		return int64(v.Int("confirmations")), ""
@@ -189,8 +194,11 @@ func confirmationsParam() param.Param {
 	return p
 }
 
+// followsMemberlist reports whether the rules of memberlist apply. The rules of dskit include them.
+func followsMemberlist(v param.Values) bool { return v.Choice("rules") != "lifeguard" }
+
 func newConfig(v param.Values) *config {
-	return &config{
+	cfg := &config{
 		interval:       v.Duration("interval"),
 		timeout:        v.Duration("timeout"),
 		gossipInterval: v.Duration("gossip_interval"),
@@ -208,8 +216,15 @@ func newConfig(v param.Values) *config {
 		buddy:          v.Bool("buddy"),
 		tcp:            v.Bool("tcp"),
 		verify:         v.Bool("verify"),
-		likeMemberlist: v.Choice("rules") == "memberlist",
+		likeMemberlist: followsMemberlist(v),
+		likeDskit:      v.Choice("rules") == "dskit",
 		tcpTimeout:     v.Duration("tcp_timeout"),
 		timeouts:       make(map[timeoutKey]time.Duration),
 	}
+
+	cfg.deadTime = cfg.sync // the two are equal in all three default configurations of memberlist
+	if cfg.likeDskit {
+		cfg.deadTime = dskitDeadTime
+	}
+	return cfg
 }

@@ -26,6 +26,10 @@ func (s *swim) reconnect(e gossip.MemberEnv) {
 	if s.cfg.likeMemberlist {
 		s.resumeReconnecting(e)
 	}
+	if s.cfg.likeDskit {
+		s.rejoin(e)
+		return
+	}
 	if !view.TakeTurn(e, &s.nextReconnect, s.cfg.reconnect) {
 		return
 	}

@@ -122,6 +122,7 @@ func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	capacity := eventsPerPacket * packetRate / float64(c.transmissions(w.Nodes)) // in events per second
 
 	switch {
+	case w.HasLargePackets: // neither limit applies
 	case w.Size+headerBytes > maxEventBytes:
 		notes = append(notes, fmt.Sprintf("the model takes messages of any size, but by default Serf refuses an "+
 			"event of more than %d bytes, including its name and encoding", maxEventBytes))
