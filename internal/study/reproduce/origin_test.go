@@ -53,6 +53,7 @@ func TestOriginsOfTargets(t *testing.T) {
 		"liars":      {Derived, independent},
 		"memberlist": {Measured, SystemFormula},
 		"incidents":  {Measured},
+		"loki":       {Measured},
 		"cassandra":  {Derived, independent},
 		"chitchat":   {independent},
 		"bitcoin":    {Published, Derived, independent},
