@@ -54,11 +54,12 @@ func ParseFor(c settings.Command, graphs *Graphs, words ...string) (*Sweep, erro
 	return s.parse(words)
 }
 
-// Variant is Parse for arguments that name the same latency matrix as the sweep w. It does not read the matrix again,
-// because the file may be a pipe.
+// Variant is Parse for arguments that name the same latency matrix and graph file as the sweep w. It does not read them
+// again, because they may be pipes.
 func (w *Sweep) Variant(words ...string) (*Sweep, error) {
 	s := Simulation()
 	s.network.Matrix = w.Scenario.network.Matrix
+	s.graphs = w.Scenario.graphs
 	return s.parse(words)
 }
 
