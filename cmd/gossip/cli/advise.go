@@ -40,27 +40,28 @@ the protocol.
 --loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
 it.
 
-With --membership swim, the command starts from the settings of --preset,
-and changes as few as possible to meet the goals --detect, --false-alarms and --pause. It prints the changes
-with their names in memberlist and Consul, the figures and the traffic before and after them, and the commands
-that repeat its simulations. Without a goal, it reports what the preset achieves.
+With --membership swim, the command starts from the settings of --preset, and changes as few as possible to meet the
+goals --detect, --false-alarms and --pause. It changes only settings that Consul has, or Loki and Mimir with --preset
+loki. It prints the figures before and after, a block for the configuration file, and a command that replays the
+simulation. Without a goal, it reports what the preset achieves.
 
-Formulas predict the figures, and simulations with a crash, without faults, and with a pause check them. A goal
-is "met" if the simulations show it, and "not refuted" if they are too small for that, as for rare false alarms.
-A node survives a pause if nobody declares it dead in 95% of the runs. If no settings meet the goals, the
-command shows the closest ones, and exits with 3.
+Formulas predict the figures, and simulations check them. A goal is "met" if the simulations show it, and "not refuted"
+if they are too small for that, as for rare false alarms. --pause is about a stall, as in a garbage collection. A node
+whose network fails is declared dead sooner, so the command measures the longest outage too. If no settings meet the
+goals, the command shows the closest ones, and exits with 3.
 
-With an incident, given as --fault or in a --scenario, the command replays it with one change after the other, until no
-healthy member is declared dead. A member is healthy if no fault names it. The command reports the cost in detection
-time. If no setting helps, it exits with 3.
+An incident is given as --fault, or in a --scenario of gossip simulate. The command replays it with one change after the
+other, until the pool declares no live member dead (the metric pool_deaths), or none of those in --among. If only a few
+nodes believe in deaths, it names them instead of changing a setting. If no setting helps, it names the nodes to repair
+or remove, and exits with 3.
 
 `
 
 // adviseOptions are the flags of advise. The command gives advice either on a protocol or on failure detection.
 type adviseOptions struct {
-	question   advise.Question  // the question for advice on a protocol
-	membership membershipAdvice // the question for advice on failure detection
-	network    scenarioArgs
+	question   advise.Question // the question for advice on a protocol
+	membership membershipAdvice
+	network    scenarioArgs // readScenario passes these flags on
 	seed       flags.Seed
 	theory     bool
 }
@@ -78,7 +79,7 @@ func newAdviseCommand(c *cli) *cobra.Command {
   gossip advise --num-nodes 200 --crash 30% --topology full --prefer time
   gossip advise --num-nodes 1e6 --theory -o json
   gossip advise --membership swim -n 100 --loss 2% --detect 9s
-  gossip advise -n 30 --fault 'cut rest -> 1..3 by 70% for 1m'
+  gossip advise -n 30 --fault 'pause 7..9 for 12s every 40s to 2m'
   gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: wants(),
@@ -132,32 +133,23 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 // run gives the kind of advice that the flags ask for.
 func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 	ctx := cmd.Context()
-	if err := o.network.readFile(ctx); err != nil {
+	given, err := o.readScenario(cmd, c)
+	if err != nil {
 		return err
 	}
-	c.noteEach(o.network.InputNotes...)
+
+	isForMembership, err := isMembershipAdvice(cmd.Flags(), given)
+	if err != nil {
+		return err
+	}
+	if isForMembership {
+		return runMembershipAdvice(ctx, c, given, o.membership.goals, o.theory)
+	}
 
 	var network settings.Network
 	o.network.Apply(&network, nil)
 	o.question.Loss = network.Links.Loss
-
-	isForMembership, err := o.membership.isWanted(cmd.Flags())
-	if err != nil {
-		return err
-	}
-	if !isForMembership {
-		return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
-	}
-
-	// Advice on failure detection has its own default size, so pass the number of nodes on only if the user gave it.
-	// The hidden alias --nodes does not mark --num-nodes as changed, so compare the value with the default too.
-	hasNodeCount := cmd.Flags().Changed("num-nodes") || o.question.Nodes != defaultAdviceNodes
-	if hasNodeCount {
-		o.membership.question.Nodes = o.question.Nodes
-	}
-	o.membership.question.Loss = o.question.Loss
-	o.membership.takeSettings(o.network.Scenario)
-	return runMembershipAdvice(ctx, c, o.membership.question, tuning.Options{Seed: o.seed.Value, Theory: o.theory})
+	return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
 }
 
 const defaultAdviceNodes = 1000

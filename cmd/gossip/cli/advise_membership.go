@@ -1,10 +1,10 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,7 +14,6 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
@@ -27,7 +26,7 @@ import (
 // The flags of advise that belong to only one kind of advice.
 const (
 	protocolAdviceFlags = "reliability crash topology degree prefer"
-	detectionGoalFlags  = "preset param detect false-alarms pause fault until scenario"
+	detectionGoalFlags  = "preset param detect false-alarms pause fault among until scenario"
 	latencyAdviceFlags  = "latency latency-between zone-sizes rtt-matrix latency-matrix latency-unit node-columns " +
 		"edge-column latency-jitter latency-per"
 )
@@ -35,7 +34,8 @@ const (
 // membershipAdvice has the flags of advise --membership.
 type membershipAdvice struct {
 	membership string // the value of --membership; empty if none was chosen
-	question   tuning.Question
+	preset     scenario.Preset
+	goals      tuning.Goals
 }
 
 func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
@@ -48,10 +48,10 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	for _, p := range tuning.Presets() {
 		presets = append(presets, p.Name)
 	}
-	fs.Var(scenario.PresetVar(&m.question.Preset), "preset",
+	fs.Var(scenario.PresetVar(&m.preset), "preset",
 		"`name` of the settings to start from: "+text.Or(presets)+" (default "+tuning.DefaultPreset+")")
 
-	goals := &m.question.Goals
+	goals := &m.goals
 	fs.Var(durationFlag(&goals.Detect, time.Millisecond), "detect",
 		"goal: the mean `time` from a crash until the last node has declared the node dead, like 10s")
 	fs.Var(flags.New(&goals.FalseAlarms, tuning.Rate{}, "rate", tuning.ParseRate, tuning.Rate.String), "false-alarms",
@@ -64,23 +64,70 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 		"membership":  completeWords(tuning.Membership()),
 		"preset":      completeWords(presets...),
 		"param":       completeAdviceParams,
+		"among":       completeWords("affected", "unaffected"),
 		"latency-per": completeWords("message", "link"),
 		"latency":     completeWords(string(settings.FromWorld)),
 	})
 }
 
-// takeSettings copies the settings of the network and the faults into the question, for its simulations.
-func (m *membershipAdvice) takeSettings(given *scenario.Scenario) {
-	m.question.Params = given.Params
-	m.question.Topology = given.Topology
-	m.question.Faults = given.FaultTexts()
-	m.question.Until = given.Text("until")
+// readScenario returns the flags and the scenario file as a scenario of gossip simulate. So a file may have every key
+// that simulate takes, and means the same in both commands.
+func (o *adviseOptions) readScenario(cmd *cobra.Command, c *cli) (*scenario.Scenario, error) {
+	if _, err := catalog.LookupMembership(o.membership.membership); err != nil {
+		return nil, problem.AsUsage(err)
+	}
 
-	given.FlagSet.Visit(func(f *pflag.Flag) {
-		if slices.Contains(strings.Fields(latencyAdviceFlags), f.Name) {
-			m.question.Network = append(m.question.Network, param.Setting{Name: f.Name, Value: given.Text(f.Name)})
+	var simulation simulateOptions
+	simulation.addFlags(new(cobra.Command), settings.Simulate)
+	simulation.file = o.network.file
+	for _, flag := range o.simulationFlags(cmd.Flags()) {
+		name, value, _ := strings.Cut(flag, "=")
+		if err := simulation.FlagSet.Set(name, value); err != nil {
+			return nil, problem.AsUsage(err)
+		}
+	}
+
+	if err := simulation.readSettings(cmd.Context()); err != nil {
+		return nil, err
+	}
+	if !simulation.Seed.Given {
+		simulation.Seed.Value = experiment.DefaultSeed
+	}
+
+	c.noteEach(simulation.InputNotes...)
+	if keys := outputKeys(simulation.FlagSet); keys != nil {
+		c.noteEach(fmt.Sprintf("%s: gossip advise does not use %s", simulation.file, text.And(keys)))
+	}
+	return simulation.Scenario, nil
+}
+
+// simulationFlags returns the given flags that gossip simulate has too, as NAME=VALUE.
+func (o *adviseOptions) simulationFlags(fs *pflag.FlagSet) []string {
+	// The flag --topology belongs to the advice on a protocol.
+	isTopology := func(flag string) bool { return strings.HasPrefix(flag, "topology=") }
+	given := slices.DeleteFunc(o.network.GivenFlags().Settings, isTopology)
+	for _, name := range []string{"preset", "membership", "seed"} {
+		if fs.Changed(name) {
+			given = append(given, name+"="+fs.Lookup(name).Value.String())
+		}
+	}
+
+	if fs.Changed("num-nodes") || fs.Changed("nodes") {
+		given = append(given, "num-nodes="+strconv.Itoa(o.question.Nodes))
+	}
+	return given
+}
+
+// outputKeys returns the given flags of gossip simulate that only choose what it prints or plots.
+func outputKeys(fs *pflag.FlagSet) (names []string) {
+	fs.Visit(func(f *pflag.Flag) {
+		section := settings.SectionOf(f) // the flags of plots have no section
+		isAboutOutput := section == "" || section == settings.OutputSection
+		if isAboutOutput && f.Name != "among" {
+			names = append(names, f.Name)
 		}
 	})
+	return names
 }
 
 // completeAdviceParams offers NAME= for each parameter of the failure detection. It offers no values.
@@ -94,15 +141,23 @@ func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Co
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
-// isWanted reports whether the flags ask for advice on failure detection rather than on a protocol. It refuses the
-// flags that belong to the other kind of advice. If --fault is given without --membership or --preset, it sets
-// m.membership to tuning.Membership, the only membership that advise has formulas for.
-func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
-	preset := m.question.Preset
-	if fs.Changed("fault") && preset.Name == "" {
-		m.membership = cmp.Or(m.membership, tuning.Membership())
+// isMembershipAdvice reports whether the flags and their scenario ask for advice on failure detection rather than on a
+// protocol. It refuses the flags that belong to the other kind of advice.
+func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, error) {
+	preset := given.Preset.Preset
+	membership, chosenBy := preset.Flag("membership"), "--preset "+preset.Name
+	if given.IsGiven("membership") {
+		membership = given.Text("membership")
+		chosenBy = "--membership " + membership
+	} else if given.IsGiven("fault") && preset.Name == "" {
+		membership = tuning.Membership() // the only membership that advise has formulas for
 	}
-	info, err := catalog.LookupMembership(cmp.Or(m.membership, preset.Flag("membership")))
+
+	if strings.Contains(membership, ",") {
+		return false, problem.Usagef("advise takes one membership, not the list %s", membership).
+			WithHint("add --membership " + tuning.Membership())
+	}
+	info, err := catalog.LookupMembership(membership)
 	if err != nil {
 		return false, problem.AsUsage(err)
 	}
@@ -116,25 +171,25 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 		}
 		return true, nil
 	case info.Name != catalog.Static:
-		return false, m.noFormulasError(info.Name)
+		return false, noFormulasError(info.Name, chosenBy)
 	case preset.Name != "" && preset.Flag("membership") == "":
 		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
 			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
 	}
 
-	return false, m.refuseDetectionFlags(fs)
+	return false, refuseDetectionFlags(fs, given.IsGiven("membership"))
 }
 
 // refuseDetectionFlags returns an error if a flag for failure detection was given. Call it only if the membership is
 // static, which means that the user wants advice on a protocol.
-func (m *membershipAdvice) refuseDetectionFlags(fs *pflag.FlagSet) error {
+func refuseDetectionFlags(fs *pflag.FlagSet, namesMembership bool) error {
 	flag := firstChanged(fs, detectionGoalFlags+" "+latencyAdviceFlags)
 	if flag == "" {
 		return nil
 	}
 
 	neededFlag := "--membership " + tuning.Membership()
-	if m.membership != "" {
+	if namesMembership {
 		return problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
 			catalog.Static).WithHint("use " + neededFlag)
 	}
@@ -142,13 +197,8 @@ func (m *membershipAdvice) refuseDetectionFlags(fs *pflag.FlagSet) error {
 		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol")
 }
 
-// noFormulasError returns the error for a membership that advise does not support.
-func (m *membershipAdvice) noFormulasError(membership string) error {
-	chosenBy := "--membership " + membership
-	if m.membership == "" {
-		chosenBy = "--preset " + m.question.Preset.Name
-	}
-
+// noFormulasError returns the error for a membership that advise does not support. chosenBy is the flag that chose it.
+func noFormulasError(membership, chosenBy string) error {
 	hint := fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
 		"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'\n"+
 		"for false alarms, use --fault 'pause 1 node for 15s' instead", membership, chosenBy)
@@ -167,18 +217,27 @@ func firstChanged(fs *pflag.FlagSet, names string) string {
 }
 
 // runMembershipAdvice recommends settings for failure detection.
-func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
-	hasIncident := len(q.Faults) > 0
-	if hasIncident && o.Theory {
-		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
+func runMembershipAdvice(ctx context.Context, c *cli, given *scenario.Scenario, goals tuning.Goals, theory bool) error {
+	q, notes, err := tuning.QuestionOf(given)
+	if err != nil {
+		return err
 	}
-	if !hasIncident && q.Until != "" {
-		c.noteEach("--until has no effect without --fault")
+	q.Goals = goals
+	c.noteEach(notes...)
+
+	hasIncident := len(q.Faults) > 0
+	if hasIncident && theory {
+		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
 	}
 
 	c.setGCPercent(experiment.GCSmallRuns)
-	o.Progress = adviceProgress(c)
-	o.Memory = proc.LimitHeap()
+	o := tuning.Options{
+		Seed:     given.Seed.Value,
+		Theory:   theory,
+		IsBrief:  !c.wantsJSON(),
+		Memory:   proc.LimitHeap(),
+		Progress: adviceProgress(c),
+	}
 	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // reading an input from a pipe may block
 		return tuning.Run(ctx, q, o)
 	})

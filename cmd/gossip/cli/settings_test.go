@@ -23,6 +23,7 @@ import (
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
 	"gossip/internal/study/advise"
+	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
@@ -212,15 +213,15 @@ func receivePart(cmd *cobra.Command, c settings.Command) (*settings.Given, func(
 		if err != nil {
 			return nil, nil, err
 		}
-		var advice membershipAdvice
+		var question tuning.Question
 		if c == settings.Advise {
-			advice.takeSettings(a.Scenario)
+			question, _, _ = tuning.QuestionOf(a.Scenario)
 		}
 		a.Apply(n, nil)
 		n.Links.Uploads, _ = n.Upload.Assign(20, nil, 1)
 		notes, err = a.Check(n)
 		return []any{spec, describeProtocolOf(n.Protocol), n.Node, describeLinks(c, n.Links), n.Load, a.DataSource(),
-			advice.question}, append(notes, a.InputNotes...), err
+			question}, append(notes, a.InputNotes...), err
 	}
 }
 

@@ -306,7 +306,7 @@ func faultRows() []Row {
 			In: []Override{
 				{
 					For: Advise,
-					Help: "a `fault` of an incident, in which no healthy member may be declared dead; " +
+					Help: "a `fault` of an incident, in which the pool may declare no live member dead; " +
 						"can be repeated",
 				},
 				{For: Run | Compare, Needs: []*Need{noAggregation}},

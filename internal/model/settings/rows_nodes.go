@@ -32,7 +32,7 @@ func protocolRows() []Row {
 				{
 					For: Advise,
 					Help: "a setting in which your cluster differs from the preset, as `NAME=VALUE`; also takes the " +
-						"names of memberlist and Consul, like suspicion_mult=6; can be repeated",
+						"names of memberlist, Consul and Loki, like suspicion_mult=6; can be repeated",
 				},
 			},
 		},

@@ -166,14 +166,10 @@ func (f *scenarioFile) setFlag(key string, value any) error {
 		return f.keyError(key, hint, "unknown scenario key %q", key)
 	}
 
-	if f.scenario.Command == settings.Advise && key == "messages" && fmt.Sprint(value) == "0" {
-		return nil // advise simulates without messages anyway, so the key needs no note that it is unused
-	}
-
-	// Skips is true for every name that is not in the table of settings. But the commands that sweep or advise have
-	// flags of their own outside that table, such as --plot, and these must not be skipped.
+	// Skips is true for every name that is not in the table of settings. But the commands that sweep have flags of
+	// their own outside that table, such as --plot, and these must not be skipped.
 	isSetting := f.scenario.Flag(key) != nil
-	hasOwnFlags := f.scenario.Command.Has(settings.Sweeps | settings.Advise)
+	hasOwnFlags := f.scenario.Command.Has(settings.Sweeps)
 	isOwnFlag := hasOwnFlags && !isSetting && f.flags.Lookup(key) != nil
 	if !isOwnFlag && f.scenario.Skips(key) {
 		f.skipped = appendNew(f.skipped, key)

@@ -246,8 +246,13 @@ func (s *Scenario) outputRows() []settings.Row {
 			Form:    settings.Single,
 			Domain:  settings.Text("a choice of nodes"),
 			Example: "2..4",
-			For:     settings.Sweeps,
+			For:     settings.Sweeps | settings.Advise,
 			Needs:   []*settings.Need{settings.Spreading},
+			In: []settings.Override{{
+				For: settings.Advise,
+				Help: "the `nodes` that the pool may not declare dead in the incident, like 1..5, or unaffected " +
+					"(named by no fault) (default: all)",
+			}},
 		},
 		{
 			Name: "baseline",

@@ -1,39 +1,27 @@
 package tuning
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 )
 
-// Check holds the results of the three simulations of one combination of settings.
+// Check holds the results of the simulations of one combination of settings.
 type Check struct {
-	Nodes     int        `json:"nodes"`     // the simulated nodes; a large network is scaled down
-	Predicted Prediction `json:"predicted"` // the prediction for the simulated number of nodes
-	Crash     CrashCheck `json:"crash"`
-	Idle      IdleCheck  `json:"idle"`
-	Pause     PauseCheck `json:"pause"`
-}
-
-// Simulation says how to repeat a simulation.
-type Simulation struct {
-	Runs    int      `json:"runs"`
-	Command string   `json:"command"`
-	Args    []string `json:"args"` // the words of Command after "gossip"
+	Nodes     int         `json:"nodes"`              // the simulated nodes; a large network is scaled down
+	Predicted Prediction  `json:"predicted,omitzero"` // the prediction for the simulated number of nodes
+	Crash     CrashCheck  `json:"crash"`
+	Idle      IdleCheck   `json:"idle"`
+	Pause     PauseCheck  `json:"pause"`
+	Outage    OutageCheck `json:"outage,omitzero"` // only for the first and the final settings; see measureOutages
 }
 
 // CrashCheck holds the results of the runs in which one node crashes.
@@ -68,7 +56,7 @@ func (p PauseCheck) passed() bool { return float64(p.Survived) >= pauseSurvival*
 // The limits of a check, so that advice takes seconds. Work is counted in packets, and not in time, so that the
 // number of runs is the same on every machine.
 const (
-	budget        = 1e6 // the work of each of the three simulations
+	budget        = 1e6 // the work of each of the simulations of a check
 	maxScaledWork = 7e6 // if a whole check needs more work, the network is scaled down
 	maxWork       = 2e7 // if a check needs more work even after scaling down, it is skipped
 
@@ -89,8 +77,8 @@ type checker struct {
 	budget   float64 // the work that one simulation may take
 	workRate float64 // the work per simulated second
 
-	// makeRun makes one run. If it is nil, the runs are made as gossip simulate makes them.
-	makeRun func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error)
+	// If fatalRuns is not 0, a simulation fails with errPoolDeath as soon as so many of its runs have had a pool death.
+	fatalRuns int
 }
 
 func (n *network) newChecker(s Settings, nodes int, o Options) checker {
@@ -124,11 +112,25 @@ func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (
 	if check.Crash, err = c.crash(ctx); err != nil {
 		return nil, err
 	}
-	if check.Idle, err = c.idle(ctx, t.FalseAlarms); err != nil {
-		return nil, err
+	if !o.IsBrief || n.showsIdle() {
+		if check.Idle, err = c.idle(ctx, t.FalseAlarms); err != nil {
+			return nil, err
+		}
 	}
 	check.Pause, err = c.longestSurvivedPause(ctx, check.Predicted.PauseMS, t.PauseMS)
 	return check, err
+}
+
+// showsIdle reports whether the text of the advice needs the simulation without faults.
+func (n *network) showsIdle() bool {
+	q := n.question
+	if q.Goals.FalseAlarms.PerHour > 0 {
+		return true
+	}
+
+	// Without an incident, the text has false alarms and traffic. Predictions suffice if other figures are the goal.
+	canPredict := q.Goals != Goals{} && n.unmodeled == nil
+	return len(q.Faults) == 0 && !canPredict
 }
 
 // minWork returns the work of the shortest check that is meaningful.
@@ -258,66 +260,10 @@ func (c checker) pause(ctx context.Context, ms float64) (PauseCheck, error) {
 	return check, err
 }
 
-// simulate runs gossip simulate with the checker's settings and the extra arguments in more. The argument what names
-// the simulation in errors and in progress reports.
+// simulate simulates the cluster without messages, and with the extra arguments in more.
 func (c checker) simulate(ctx context.Context, what string, runs int, more []string, metrics ...string) (
 	Simulation, []experiment.Run, error) {
-	runWords := []string{
-		"--metrics", strings.Join(metrics, ","),
-		"--runs", strconv.Itoa(runs),
-		"--seed", fmt.Sprint(c.Seed),
-	}
-	words := slices.Concat(c.net.words(c.Settings, int(c.nodes)), more, runWords)
-	s := Simulation{Runs: runs, Command: "gossip simulate", Args: append([]string{"simulate"}, words...)}
-	for _, word := range words {
-		s.Command += " " + text.ShellWord(word)
-	}
-
-	sweep, err := c.net.sweep.Variant(words...)
-	if err != nil {
-		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
-	}
-	design, err := experiment.NewDesign(sweep)
-	if err != nil {
-		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
-	}
-	if err := design.Fit(cmp.Or(c.Memory, math.MaxInt64)); err != nil {
-		return s, nil, problem.WithHint(fmt.Errorf("simulate %s: %w", what, err), "use fewer nodes")
-	}
-	if c.makeRun != nil {
-		design.Make = c.makeRun
-	}
-
-	results, err := report.Run(ctx, design, func(done, total int, running float64) {
-		if c.Progress != nil {
-			c.Progress(what, done, total, running)
-		}
-	})
-	switch {
-	case err != nil:
-		return s, nil, fmt.Errorf("simulate %s: %w", what, err)
-	case results.Interrupted:
-		return s, nil, ctx.Err()
-	}
-	return s, results.Points[0].Runs, nil
-}
-
-// wholeSeconds formats x seconds as the value of a flag, rounded up.
-func wholeSeconds(x float64) string { return fmt.Sprintf("%.0fs", math.Ceil(seconds(x).Seconds())) }
-
-// valuesOf returns the values of a metric in the runs that have it.
-func valuesOf(runs []experiment.Run, metric string) (values []float64) {
-	for _, run := range runs {
-		if value, ok := run.Value(metric); ok {
-			values = append(values, value)
-		}
-	}
-	return values
-}
-
-func sumOf(runs []experiment.Run, metric string) (sum float64) {
-	for _, value := range valuesOf(runs, metric) {
-		sum += value
-	}
-	return sum
+	s := c.simulation(runs, slices.Concat(noMessages, more), metrics...)
+	made, err := c.run(ctx, what, s)
+	return s, made, err
 }

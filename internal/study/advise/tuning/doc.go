@@ -1,5 +1,5 @@
 // Package tuning recommends settings of the membership swim for a detection time, a rate of false alarms and a
-// pause that nodes must survive. It changes only settings that memberlist has.
+// pause that nodes must survive. It changes only settings that the real system has; see system.go.
 //
 //	q := tuning.Question{Nodes: 300, Preset: lan, Loss: 0.02, Goals: tuning.Goals{Detect: 10 * time.Second}}
 //	advice, err := tuning.Run(ctx, q, tuning.Options{Seed: 1})
@@ -11,7 +11,8 @@
 // stricter by the measured shortfall.
 //
 // An incident is a list of faults that the user wants to survive. No formulas exist for incidents, so incident.go
-// replays the faults with one remedy after another.
+// tries one remedy after another (remedies.go), and replays the faults with each (replay.go). outage.go measures up to
+// which length of a network outage the settings hold.
 //
 // Each simulation is made from the arguments of gossip simulate, so that users can repeat it.
 package tuning

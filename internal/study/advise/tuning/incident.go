@@ -1,293 +1,157 @@
 package tuning
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"math"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
-	"gossip/internal/study/experiment"
 )
 
-// IncidentCheck holds the results of the runs that replay the faults of the question. A member is affected if a fault
-// names it, and otherwise healthy.
-type IncidentCheck struct {
-	Simulation
-	Healthy  int `json:"false_alarms_healthy"`  // the false alarms about healthy members, in all runs together
-	Affected int `json:"false_alarms_affected"` // the false alarms about the members that a fault names
+// rejoinInterval is the remedy for a pool that stays split. It is the value of Serf.
+const rejoinInterval = 30 * time.Second
 
-	Bandwidth float64 `json:"member_bandwidth"` // bytes per node and second
-}
+func (s Settings) reconnectsRarely() bool { return s.Reconnect == 0 || s.Reconnect > rejoinInterval }
 
-// The limits of a replay. Its work is counted in events, so that the number of runs is the same on every machine.
-const (
-	incidentBudget                   = 3e7
-	minIncidentRuns, maxIncidentRuns = 6, 40
-
-	// endlessFaultTime is how long a fault without an end is replayed, unless --until is given.
-	endlessFaultTime = 5 * time.Minute
-)
-
-// errFlapped ends the replay of a candidate early. A flap is a false alarm: a live member is declared dead.
-var errFlapped = errors.New("a healthy member was declared dead")
-
-// replayer simulates the incident of a question. It never scales the network down, because no formulas could
-// extrapolate the result.
-type replayer struct {
-	net     *network
-	options Options
-	length  time.Duration // the length of the incident
-	runs    int
-	notes   []string // the notes on the faults that touch nothing in the first run
-}
-
-// newReplayer checks the incident, and makes one run to see how many runs the budget allows.
-func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error) {
-	length, err := n.incidentLength(o.Seed)
-	if err != nil {
-		return nil, err
-	}
-
-	r := &replayer{net: n, options: o, length: length, runs: 1}
-	_, runs, err := r.simulate(ctx, n.start, false)
-	if err != nil {
-		return r, err
-	}
-	for number, typed := range n.question.Faults {
-		if reason, isIdle := runs[0].IdleFaults[number]; isIdle {
-			r.notes = append(r.notes, reason.Note(typed))
-		}
-	}
-
-	affordable := int(incidentBudget / sumOf(runs, "events"))
-	r.runs = min(max(affordable, minIncidentRuns), maxIncidentRuns)
-	return r, nil
-}
-
-// incidentLength returns the value of --until, or else the time at which the last fault ends. It fails if the faults
-// select hubs or leave no healthy member, or if a fault begins too late.
-func (n *network) incidentLength(seed uint64) (time.Duration, error) {
-	if n.setup.Faults.HasHubs() {
-		return 0, problem.Usagef("advise cannot select hubs, because all members of its cluster are alike").
-			WithHint("select members by ID, or at random, as in '2 nodes'")
-	}
-
-	timeline, err := n.setup.Faults.Timeline(n.nodes, seed)
-	if err != nil {
-		return 0, err
-	}
-	if len(n.setup.Faults.Affected(timeline)) == n.nodes {
-		return 0, problem.Usagef("the faults name all nodes, so there is no healthy member to protect").
-			WithHint("in a cut, write rest for the healthy side; for stalls of all nodes, set the goal --pause")
-	}
-
-	const endless = -1 // the Until of a span without an end
-	until := n.setup.Until
-	var lastEnd time.Duration
-	hasBegun := make(map[int]bool) // the key is the number of a fault
-	for _, span := range timeline.Spans(endless) {
-		// A fault that repeats has several spans. Only its first span must begin during the incident.
-		isAfterIncident := until > 0 && span.At >= until
-		if isAfterIncident && !hasBegun[span.Number] {
-			return 0, problem.Usagef("fault %q begins after the incident has ended", n.question.Faults[span.Number]).
-				WithHint("raise --until, or omit it")
-		}
-		hasBegun[span.Number] = true
-
-		if span.Until == endless {
-			span.Until = span.At + endlessFaultTime
-		}
-		lastEnd = max(lastEnd, span.Until)
-	}
-	return cmp.Or(until, lastEnd), nil
-}
-
-// replay counts the false alarms that the incident causes with the given settings. If stopsAtFlap is true, it fails
-// with errFlapped at the first false alarm about a healthy member.
-func (r *replayer) replay(ctx context.Context, s Settings, stopsAtFlap bool) (*IncidentCheck, error) {
-	simulation, runs, err := r.simulate(ctx, s, stopsAtFlap)
-
-	check := &IncidentCheck{Simulation: simulation, Bandwidth: sumOf(runs, "member_bandwidth") / float64(r.runs)}
-	for _, run := range runs {
-		for _, f := range run.Flaps {
-			if f.IsAffected {
-				check.Affected += f.Count
-			} else {
-				check.Healthy += f.Count
-			}
-		}
-	}
-	return check, err
-}
-
-// simulate makes the runs of a replay. Each run outlasts the incident by one suspicion timeout, so that settings
-// cannot pass by only postponing a false alarm.
-func (r *replayer) simulate(ctx context.Context, s Settings, stopsAtFlap bool) (Simulation, []experiment.Run, error) {
-	// what names the runs. Settings other than the starting point are named by their changes, without "swim_".
-	what := "the incident"
-	if s != r.net.start {
-		prefix := fullName("")
-		what = strings.ReplaceAll(s.changeText(r.net.start), prefix, "")
-	}
-
-	c := r.net.newChecker(s, r.net.nodes, r.options)
-	c.makeRun = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-		run.Result, err = w.Run(ctx, cfg)
-		isAboutHealthy := func(f sim.Flap) bool { return !f.IsAffected }
-		if stopsAtFlap && slices.ContainsFunc(run.Flaps, isAboutHealthy) {
-			err = errFlapped
-		}
-		return run, err
-	}
-
-	length := r.length.Seconds() + c.maxSuspicion()
-	words := append(r.net.question.faultWords(), "--until", wholeSeconds(length))
-	return c.simulate(ctx, what, r.runs, words, "false_alarms", "member_bandwidth")
-}
-
-// remedies returns the settings to try against an incident. The first remedy is base itself, which meets the other
-// goals. Each other remedy multiplies one or more of four settings that Consul has: the suspicion multiplier, the
-// interval, the retransmissions and the fanout. These remedies are sorted with the least change first.
-func (n *network) remedies(base Settings) []Settings {
-	all := []Settings{base}
-
-	// add adds the remedy that multiplies the four settings of base by the given factors.
-	add := func(suspicion, interval, retransmit, fanout float64) {
-		s := base
-		s.Suspicion = scaleUp(s.Suspicion, suspicion, maxSuspicionMultiplier)
-		s.Fanout = scaleUp(s.Fanout, fanout, maxFanout)
-		s.Retransmit = scaleUp(s.Retransmit, retransmit, maxRetransmit)
-		intervalMS := scaleUp(int(s.Interval.Milliseconds()), interval, int(maxInterval.Milliseconds()))
-		s.Interval = time.Duration(intervalMS) * time.Millisecond
-		s.Timeout = n.timeoutFor(s.Interval)
-		if n.fits(s) && !slices.Contains(all, s) {
-			all = append(all, s)
-		}
-	}
-
-	// Remedies of equal rank keep this order, so the ones that cost no detection time come first.
-	for _, factor := range []float64{1.5, 2, 3, 5} {
-		add(1, 1, factor, 1)
-		add(1, 1, 1, factor)
-		add(factor, 1, 1, 1)
-		add(1, factor, 1, 1)
-		add(1, 1, factor, factor)
-		add(factor, 1, factor, 1)
-		add(1, factor, factor, 1)
-	}
-	add(1.25, 1, 1, 1)
-	add(2, 2, 2, 2)
-	add(3, 3, 3, 3)
-
-	slices.SortStableFunc(all[1:], func(a, b Settings) int {
-		x, y := rankOf(a, n.start), rankOf(b, n.start)
-		return slices.Compare(x[:], y[:])
-	})
-	return all
-}
-
-// scaleUp multiplies a value by a factor, and rounds up. The result is at most limit, but never below the value.
-func scaleUp(value int, factor float64, limit int) int {
-	scaled := int(math.Ceil(float64(value) * factor))
-	return max(value, min(scaled, limit))
-}
-
-// searchIncident replays the incident, and sets Recommended to the first remedy that causes no false alarm about a
-// healthy member and meets the other goals. The search for the other goals must have run, because the remedies are
-// based on its result.
-func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Settings) (Result, error)) (err error) {
-	n := r.net
+// searchIncident replays the incident, and sets Recommended to the first remedy that leaves no pool death and meets the
+// other goals. The search for the other goals must have run, because the remedies are based on its result.
+func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess assessor) (err error) {
 	base := a.final().Settings
-	if a.Start.Incident, err = r.replay(ctx, n.start, false); err != nil {
+	if a.Start.Incident, err = r.replay(ctx, a.Start.Settings); err != nil {
 		return err
 	}
+
+	a.StaysSplit = base.reconnectsRarely() && r.faultsEnd && a.Start.Incident.Outcome.StillDead > 0
+	if a.StaysSplit {
+		base.Reconnect = rejoinInterval
+	}
 	if a.missesGoals() {
-		return nil
+		return a.setClosest(ctx, r, base, assess)
 	}
-	if base == n.start && a.Start.Incident.Healthy == 0 {
-		a.Recommended = new(a.Start)
+
+	remedies := r.net.remedies(base, a.Goals, r.silence)
+	a.Recommended, err = a.firstRemedy(ctx, r, remedies, assess)
+	if err != nil {
+		return err
+	}
+	if a.Recommended != nil {
+		a.Repair = r.culprits(a.Recommended.Incident.Outcome, believers)
 		return nil
 	}
 
-	a.Recommended = nil
-	for _, s := range n.remedies(base) {
-		if s == n.start { // the starting point was replayed above
-			continue
-		}
-		mayMeetGoals := s == base || a.Goals.areMetBy(n.model(s, n.nodes).predict()) // base is known to meet them
-		if !mayMeetGoals {
+	a.hasNoRemedy = true
+	a.detectLimitMS = r.net.detectLimitMS(base, a.Goals)
+	if err := a.setClosest(ctx, r, base, assess); err != nil {
+		return err
+	}
+	a.Repair = r.culprits(a.final().Incident.Outcome, deadForPool)
+	return a.findProtectable(ctx, *r, remedies)
+}
+
+// firstRemedy returns the first of the remedies that leaves no pool death and meets the goals, or nil.
+func (a *Advice) firstRemedy(ctx context.Context, r *replayer, remedies []Settings, assess assessor) (*Result, error) {
+	for _, s := range remedies {
+		if s == a.Start.Settings {
+			if a.Start.Incident.Outcome.PoolDeaths == 0 {
+				return new(a.Start), nil
+			}
 			continue
 		}
 
-		check, err := r.replay(ctx, s, true)
-		if errors.Is(err, errFlapped) {
+		check, err := r.try(ctx, s)
+		if errors.Is(err, errPoolDeath) {
 			a.Unhelpful = append(a.Unhelpful, s)
 			continue
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 
 		result, err := assess(s)
 		result.Incident = check
-		if err != nil {
-			a.Recommended = &result
-			return err
-		}
-		if result.acceptable() {
-			a.Recommended = &result
-			return nil
+		if err != nil || result.acceptable() || !a.hasGoals() {
+			return &result, err
 		}
 		a.Rejected = append(a.Rejected, result)
 	}
+	return nil, nil
+}
 
-	a.hasNoRemedy = true
+// setClosest sets Closest to settings that miss some goal, unless they are those of the starting point.
+func (a *Advice) setClosest(ctx context.Context, r *replayer, s Settings, assess assessor) error {
+	if s == a.Start.Settings {
+		if a.Closest != nil {
+			a.Closest = new(a.Start) // the earlier copy lacks the incident
+		}
+		return nil
+	}
+
+	result, err := assess(s)
+	if err != nil {
+		return err
+	}
+	result.Incident, err = r.replay(ctx, s)
+	a.Closest = &result
+	return err
+}
+
+// findProtectable sets Protectable to the members other than Repair, if some remedy protects all of them. It changes
+// only its own copy of the replayer.
+func (a *Advice) findProtectable(ctx context.Context, r replayer, remedies []Settings) error {
+	needsRepair := func(id int) bool { return slices.Contains(a.Repair, id) }
+	others := slices.DeleteFunc(slices.Clone(r.members), needsRepair)
+	if len(a.Repair) == 0 || len(others) == 0 {
+		return nil
+	}
+
+	deaths := a.final().Incident.Outcome.summary.Deaths.Pool
+	if !slices.ContainsFunc(others, func(id int) bool { return deaths[id] > 0 }) {
+		a.Protectable = others
+		return nil
+	}
+
+	r.question.Among = selection(others)
+	for _, s := range remedies[1:] { // the deaths above are those with the first remedy
+		_, err := r.try(ctx, s)
+		if !errors.Is(err, errPoolDeath) {
+			a.Protectable = others
+			return err
+		}
+	}
 	return nil
 }
 
-// incidentNotes says what the advice costs, and what the replays do and do not show.
-func (a Advice) incidentNotes() (notes []string) {
-	notes = []string{
-		"Only the first three rows are from the incident. Its runs go on for one suspicion timeout after it.",
-	}
+// selection writes ascending IDs as --among takes them.
+func selection(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }
 
-	if r := a.Recommended; r != nil {
-		if len(a.Changes) > 0 {
-			before, after := timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes))
-			if before == after {
-				notes = append(notes, "Cost: none in detection time, which stays at "+after+".")
-			} else {
-				notes = append(notes, "Cost: the detection time goes from "+before+" to "+after+".")
-			}
-		}
+func deadForPool(d sim.Deaths) sim.Counts { return d.Pool }
+func believers(d sim.Deaths) sim.Counts   { return d.Believers }
 
-		upperBound := upperCount(0) / float64(r.Incident.Runs)
-		notes = append(notes, fmt.Sprintf("No healthy member was declared dead in %d runs. "+
-			"With 95%% confidence, such an incident has fewer than %s of these false alarms on average.",
-			r.Incident.Runs, rateText(upperBound)))
-		if r.Incident.Affected > 0 {
-			notes = append(notes, "Members that a fault names are still declared dead. The replay names them.")
+// culprits returns the nodes that stand out in some counts of the runs, ascending: those that most runs count. If the
+// deaths are too rare for that, it returns the nodes that several runs count, unless the faults draw their nodes.
+func (r *replayer) culprits(o Outcome, countsOf func(sim.Deaths) sim.Counts) []int {
+	runsWith := sim.Counts{}
+	for _, run := range o.runs {
+		for id := range countsOf(run.Deaths) {
+			runsWith[id]++
 		}
 	}
 
-	if count := len(a.Unhelpful); count > 0 {
-		notes = append(notes, fmt.Sprintf("Healthy members were still declared dead with %s; the last was %s.",
-			text.Count(count, "other change"), a.Unhelpful[count-1].changeText(a.Start.Settings)))
+	countedIn := func(runs int) []int {
+		ids := slices.Sorted(maps.Keys(runsWith))
+		return slices.DeleteFunc(ids, func(id int) bool { return runsWith[id] < runs })
 	}
-	return notes
-}
+	nodes := countedIn(len(o.runs)/2 + 1)
+	if len(nodes) == 0 && !r.wording.DrawsNodes {
+		nodes = countedIn(2) // any node can miss a refutation once
+	}
 
-// detectMS returns the simulated detection time if all nodes were simulated, and otherwise the predicted time.
-func (r Result) detectMS(nodes int) float64 {
-	if c := r.Check; c != nil && c.Nodes == nodes && c.Crash.Detected > 0 {
-		return c.Crash.MeanMS
+	if 2*len(nodes) > r.net.nodes {
+		return nil // most nodes suffer, so they are not the cause
 	}
-	return r.Predicted.DetectMS
+	return nodes
 }

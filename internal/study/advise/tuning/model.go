@@ -148,6 +148,9 @@ func (m model) suspicionRate() float64 {
 		Timeout:    rest,
 	}
 	tcpFails := 1 - tcp.Answered(rest)*fastEnough
+	if !m.net.probesOverTCP {
+		tcpFails = 1
+	}
 
 	// An indirect probe has four packets. The helper gives up after the timeout, and the prober after the period.
 	inTimeForHelper := fractionBelow(m.net.direct, m.Timeout)
@@ -208,7 +211,10 @@ func (m model) packetRate(suspicions float64) float64 {
 	// A period has one direct probe. If that is unanswered, a probe over TCP follows, and each helper adds two
 	// requests: the node asks the helper, and the helper probes the member.
 	unanswered := 1 - m.arrival*m.arrival*fractionBelow(m.net.direct, m.Timeout)
-	furtherRequests := 1 + 2*m.helpers()*m.arrival
+	furtherRequests := 2 * m.helpers() * m.arrival
+	if m.net.probesOverTCP {
+		furtherRequests++
+	}
 	requests := 1 + unanswered*furtherRequests
 	packetsPerRequest := 1 + m.arrival // a request that arrives gets a reply
 	probes := packetsPerRequest * requests / m.period

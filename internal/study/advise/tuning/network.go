@@ -16,7 +16,6 @@ import (
 	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
 	"gossip/internal/sim"
-	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
@@ -27,8 +26,13 @@ type network struct {
 	sweep    *scenario.Sweep // the scenario with the settings of the field start; only its variants are run
 	setup    *scenario.Setup // the only setup in sweep
 	nodes    int
+	system   system
 	preset   Settings // the settings of the preset, without Question.Params
 	start    Settings // the starting point: the preset with Question.Params
+
+	otherParams   []param.Setting // the elements of Question.Params that Settings has no field for
+	probesOverTCP bool            // the value of swim_tcp
+	unmodeled     []string        // the given settings that the formulas do not cover
 
 	meanLatency time.Duration // the mean one-way latency
 
@@ -48,19 +52,18 @@ func newNetwork(q Question) (*network, error) {
 		}
 	}
 
-	words := q.presetWords()
-	preset, err := experiment.ParseDesign(words...)
+	words := slices.Concat(q.presetWords(), noMessages)
+	preset, err := scenario.Parse(words...)
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	sweep, err := preset.Variant(append(words, paramWords(q.Params)...)...)
+	sweep, err := preset.Variant(slices.Concat(words, paramWords(q.Params))...)
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
 
-	if len(sweep.Points) > 1 {
-		return nil, problem.Usagef("advise takes one value for each setting, not a list or a sweep").
-			WithHint("run it once for each value, or sweep with gossip simulate")
+	if len(sweep.Swept) > 0 {
+		return nil, listError(sweep.Swept[0].Name)
 	}
 	setup := sweep.Points[0].Setup
 	if setup.Topology.N < MinNodes {
@@ -73,11 +76,44 @@ func newNetwork(q Question) (*network, error) {
 		sweep:    sweep,
 		setup:    setup,
 		nodes:    setup.Topology.N,
+		system:   systemOf(q.Preset.Name),
 		preset:   settingsOf(preset.Points[0].Setup.Protocol),
 		start:    settingsOf(setup.Protocol),
+
+		otherParams:   slices.DeleteFunc(slices.Clone(q.Params), isSetting),
+		probesOverTCP: param.ByName(setup.Protocol.Settings())[fullName("tcp")] == "true",
 	}
+	n.findUnmodeled()
 	n.sampleLatencies()
 	return n, nil
+}
+
+// findUnmodeled lists the given settings that change failure detection in a way that the formulas do not cover.
+func (n *network) findUnmodeled() {
+	inPreset := param.ByName(n.question.Preset.Params)
+	for _, p := range n.otherParams {
+		if p.Name != fullName("tcp") && p.Value != inPreset[p.Name] {
+			n.unmodeled = append(n.unmodeled, p.Name)
+		}
+	}
+
+	for _, f := range n.question.Network {
+		if f.Name == "bandwidth" || f.Name == "upload" {
+			n.unmodeled = append(n.unmodeled, f.Name)
+		}
+	}
+}
+
+// wholeScenario checks all settings of the question together, including those that only the incident uses.
+func (n *network) wholeScenario() (*scenario.Sweep, error) {
+	q := n.question
+	words := slices.Concat(q.presetWords(), paramWords(q.Params), q.incidentWords())
+	if q.Until != "" {
+		words = append(words, "--until", q.Until)
+	}
+
+	sweep, err := n.sweep.Variant(words...)
+	return sweep, problem.AsUsage(err)
 }
 
 // presetWords returns the arguments of gossip simulate for the question's network and preset, without its Params.
@@ -87,10 +123,7 @@ func (q Question) presetWords() []string {
 		graph = []string{topology.Line} // a line exists for any number of nodes
 	}
 
-	words := slices.Concat(graph, []string{"--preset", q.Preset.Name, "--messages", "0"}, q.faultWords())
-	if q.Until != "" {
-		words = append(words, "--until", q.Until)
-	}
+	words := slices.Concat(graph, []string{"--preset", q.Preset.Name})
 	if q.Nodes > 0 {
 		words = append(words, "-n", strconv.Itoa(q.Nodes))
 	}
@@ -102,8 +135,8 @@ func (q Question) presetWords() []string {
 func checkNetworkFlags(given []param.Setting) error {
 	flags := param.ByName(given)
 	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source.NeedsGraphFile() {
-		return problem.Usagef("--latency %s needs a graph file, which advise does not read", latency.Source).
-			WithHint("give a latency like 10ms, --latency world, or a table with --rtt-matrix")
+		return problem.Usagef("--latency %s needs a graph file", latency.Source).
+			WithHint("name the file as the topology of a --scenario, or give a latency like 10ms")
 	}
 
 	hasMatrix := flags[netmodel.RTTMatrixFlag] != "" || flags[netmodel.LatencyMatrixFlag] != ""
@@ -119,20 +152,6 @@ func checkNetworkFlags(given []param.Setting) error {
 			WithHint("give the number of nodes in each zone, like --zone-sizes 100,100,100")
 	}
 	return nil
-}
-
-func flagWords(flags []param.Setting) (words []string) {
-	for _, f := range flags {
-		words = append(words, "--"+f.Name, f.Value)
-	}
-	return words
-}
-
-func paramWords(params []param.Setting) (words []string) {
-	for _, p := range params {
-		words = append(words, "--param", p.Name+"="+p.Value)
-	}
-	return words
 }
 
 // sampleLatencies draws the times of probes. Its seed is fixed, so that predictions do not depend on --seed.
@@ -172,7 +191,7 @@ func (n *network) sampleLatencies() {
 // longestInMatrix returns the longest round trip between two rows of a latency matrix. The random sample is not
 // enough, because it may miss a small region.
 func longestInMatrix(table *link.Table) (longest time.Duration) {
-	if table == nil {
+	if table == nil || table.Regions == nil { // the latencies of a graph file have no regions
 		return 0
 	}
 
@@ -205,6 +224,9 @@ func (n *network) minNodes() int {
 	if n.question.Topology != nil {
 		return n.nodes // the given topology may not exist in another size
 	}
+	if n.unmodeled != nil {
+		return n.nodes // only the formulas could extrapolate from a smaller network
+	}
 
 	sizes := n.setup.Topology.GroupSizes()
 	table := n.setup.Links.Table
@@ -230,10 +252,10 @@ func (n *network) words(s Settings, nodes int) []string {
 	for _, c := range s.changesFrom(n.preset) {
 		params = append(params, param.Setting{Name: c.Param, Value: c.New})
 	}
+	params = append(params, n.otherParams...)
 
 	sizeAndPreset := []string{"-n", strconv.Itoa(nodes), "--preset", n.question.Preset.Name}
-	return slices.Concat(n.question.Topology, sizeAndPreset, paramWords(params), flagWords(flags),
-		[]string{"--messages", "0"})
+	return slices.Concat(n.question.Topology, sizeAndPreset, paramWords(params), flagWords(flags))
 }
 
 // scaleZones returns the value of --zone-sizes for fewer nodes. Each zone keeps its name and at least one node.

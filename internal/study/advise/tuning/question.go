@@ -1,6 +1,7 @@
 package tuning
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/study/scenario"
 )
@@ -19,21 +21,20 @@ import (
 type Question struct {
 	Nodes   int             // 0 means the number that Network implies, or else the default of gossip simulate
 	Loss    float64         // the probability that a packet is lost
-	Network []param.Setting // the flags of gossip simulate that give latencies and zones, without dashes
+	Network []param.Setting // the other flags of gossip simulate that describe the nodes and links, without dashes
 	Preset  scenario.Preset // the starting point; zero means DefaultPreset
 	Params  []param.Setting // the parameters in which the starting point differs from the preset
 	Goals   Goals
 
 	Topology []string // the words TOPOLOGY [PARAM] of a scenario, whose graph may have zones and names
-	Faults   []string // the faults of an incident, in which no healthy member may be declared dead
-	Until    string   // the length of the incident; "" means until its faults have ended
-}
 
-func (q Question) faultWords() (words []string) {
-	for _, f := range q.Faults {
-		words = append(words, "--fault", f)
-	}
-	return words
+	Faults   []string        // the faults of an incident, in which the pool may declare no live member dead
+	Among    string          // the members to protect in the incident, as --among takes them; "" means all
+	Until    string          // the length of the incident; "" means until its faults have ended
+	Workload []param.Setting // the other flags of gossip simulate for the incident; nil means no messages
+	Runs     int             // the least number of runs of the incident
+
+	protocolParams []param.Setting // the parameters that do not belong to swim; complete moves them here from Params
 }
 
 // Goals are what the settings must achieve. A zero value sets no goal.
@@ -48,6 +49,9 @@ const DefaultPreset = "consul-lan"
 
 // MinNodes is the size of the smallest network.
 const MinNodes = 2
+
+// maxLoss is the highest loss that a question may have, as in the flag --loss of advise.
+const maxLoss = 0.9
 
 // Membership returns the name of the membership that the advice is for.
 func Membership() string { return swim.Membership.Name }
@@ -87,40 +91,39 @@ func (q Question) complete() (_ Question, err error) {
 			WithHint("start from " + text.Or(names))
 	}
 
+	if q.Loss > maxLoss {
+		return q, problem.Usagef("advise takes a loss of at most %s%%", text.Number(100*maxLoss)).
+			WithHint("lower the loss, or write it as a fault, like 'cut all <-> all by 95% for 1m'")
+	}
+	return q.withFullNames()
+}
+
+// withFullNames gives the parameters their full names, and separates those of swim from the others.
+func (q Question) withFullNames() (Question, error) {
+	protocol := cmp.Or(param.ByName(q.Workload)["protocol"], q.Preset.Flag("protocol"))
 	given := q.Params
 	q.Params = nil
 	for _, p := range given {
-		if p.Name, err = lookupParam(p.Name); err != nil {
-			return q, err
-		}
+		p.Name = catalog.FullParamName(swim.Membership, protocol, p.Name)
 		if _, isRepeated := param.ByName(q.Params)[p.Name]; isRepeated {
 			return q, problem.Usagef("--param sets %s twice", p.Name).WithHint("give each setting once")
 		}
-		q.Params = append(q.Params, p)
+
+		if slices.Contains(Params(), p.Name) {
+			q.Params = append(q.Params, p)
+		} else {
+			q.protocolParams = append(q.protocolParams, p)
+		}
 	}
 	return q, nil
 }
 
-// Params returns the full names of the parameters that Question.Params may have.
+// Params returns the full names of the parameters of swim.
 func Params() (names []string) {
-	for _, s := range swim.SettingNames() {
-		names = append(names, fullName(s.Param))
+	for _, p := range swim.Membership.FullParams() {
+		names = append(names, p.Name)
 	}
 	return names
-}
-
-// lookupParam returns the full name of a parameter, given its name in gossip, in memberlist or in Consul.
-func lookupParam(name string) (string, error) {
-	short, isOtherName := swim.Membership.OtherNames.Find(name)
-	if !isOtherName {
-		prefix := fullName("")
-		short = strings.TrimPrefix(name, prefix)
-	}
-	if slices.Contains(Params(), fullName(short)) {
-		return fullName(short), nil
-	}
-	return "", problem.Usagef("--param %q is not a setting of memberlist", name).
-		WithHint("use " + text.Or(Params()) + ", or their names in memberlist or Consul")
 }
 
 // Rate is a number of false alarms in a time, for each node or for the whole network.

@@ -33,15 +33,7 @@ const lifeguardFrom = 3
 // candidates returns the settings that the search considers, the least change first.
 func (n *network) candidates() (all []*candidate) {
 	start := n.start
-	var settings []Settings
-	for _, interval := range intervals(start.Interval) {
-		s := start
-		s.Interval = interval
-		s.Timeout = n.timeoutFor(interval)
-		if n.fits(s) {
-			settings = append(settings, s)
-		}
-	}
+	settings := n.withIntervals(start)
 
 	// The search never reduces the retransmissions or the indirect probes, and never slows gossip down.
 	suspicions := between(minSuspicionMultiplier, maxSuspicionMultiplier)
@@ -56,10 +48,25 @@ func (n *network) candidates() (all []*candidate) {
 	settings = vary(settings, func(s *Settings) *int { return &s.Indirect }, indirects)
 
 	for _, s := range settings {
+		if !n.system.canChange(start, s) {
+			continue
+		}
 		predicted := n.model(s, n.nodes).predict()
 		all = append(all, &candidate{Settings: s, predicted: predicted, rank: rankOf(s, start)})
 	}
 	slices.SortStableFunc(all, func(a, b *candidate) int { return slices.Compare(a.rank[:], b.rank[:]) })
+	return all
+}
+
+// withIntervals returns the settings with each probe interval that fits the round trips.
+func (n *network) withIntervals(s Settings) (all []Settings) {
+	for _, interval := range intervals(s.Interval) {
+		s.Interval = interval
+		s.Timeout = n.timeoutFor(interval)
+		if n.fits(s) {
+			all = append(all, s)
+		}
+	}
 	return all
 }
 
@@ -123,7 +130,7 @@ func (n *network) timeoutFor(interval time.Duration) time.Duration {
 
 // rankOf says how undesirable the change from start to s is. Ranks are compared element by element:
 //
-//   - rank[0] is 1 if Indirect changes, because Consul cannot set it.
+//   - rank[0] is 1 if Indirect changes, because few users of memberlist can set it.
 //   - rank[1] is 1 if the change gives up Lifeguard's confirmations.
 //   - rank[2] is the number of changed settings.
 //   - rank[3] measures how far these settings move.

@@ -2,31 +2,42 @@ package tuning
 
 import (
 	"encoding/json"
-	"fmt"
+	"slices"
 	"strconv"
-	"strings"
 	"time"
 
-	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/study/experiment"
 )
 
-// Settings are the parameters of swim that memberlist has too. Their JSON has the values as --param takes them.
+// Settings are the parameters of swim that memberlist, Consul or Loki have too. Their JSON has the values as --param
+// takes them.
 type Settings struct {
 	Interval       time.Duration // the period: the time between two probes of a node
 	Timeout        time.Duration // how long a node waits for the reply to a direct probe
 	GossipInterval time.Duration
 	Sync           time.Duration // the time between exchanges of member lists; 0 for none
 	TCPTimeout     time.Duration
+	Reconnect      time.Duration // the time between attempts to contact dead members; 0 for none
 
 	Indirect     int // the number of helpers for an indirect probe
 	Suspicion    int // the multiplier of the suspicion timeout
 	SuspicionMax int // the factor by which the timeout of an unconfirmed suspicion is longer
 	Retransmit   int // the multiplier of how often a node sends each update
 	Fanout       int // the number of members that a node gossips to per GossipInterval
+}
+
+// settingNames returns the names of the fields of Settings.
+func settingNames() []swim.SettingName {
+	return append(swim.SettingNames(), swim.SettingName{Param: "reconnect", Loki: "rejoin_interval"})
+}
+
+// isSetting reports whether Settings has a field for a parameter, which must have its full name.
+func isSetting(p param.Setting) bool {
+	isNamed := func(name swim.SettingName) bool { return fullName(name.Param) == p.Name }
+	return slices.ContainsFunc(settingNames(), isNamed)
 }
 
 // fields returns pointers to the durations and to the integers. The keys are the short names of their parameters.
@@ -37,6 +48,7 @@ func (s *Settings) fields() (map[string]*time.Duration, map[string]*int) {
 		"gossip_interval": &s.GossipInterval,
 		"sync":            &s.Sync,
 		"tcp_timeout":     &s.TCPTimeout,
+		"reconnect":       &s.Reconnect,
 	}
 	integers := map[string]*int{
 		"indirect":      &s.Indirect,
@@ -68,7 +80,7 @@ func presetSettings(name string) (Settings, error) {
 	return settingsOf(design.Points[0].Setup.Protocol), nil
 }
 
-// value returns the value of a parameter in a form that --param and Consul both read.
+// value returns the value of a parameter in a form that --param, Consul and Loki all read.
 func (s Settings) value(name string) string {
 	durations, integers := s.fields()
 	if d := durations[name]; d != nil {
@@ -80,17 +92,18 @@ func (s Settings) value(name string) string {
 // MarshalJSON implements json.Marshaler.
 func (s Settings) MarshalJSON() ([]byte, error) {
 	values := make(map[string]string)
-	for _, name := range swim.SettingNames() {
+	for _, name := range settingNames() {
 		values[fullName(name.Param)] = s.value(name.Param)
 	}
 	return json.Marshal(values)
 }
 
-// Change describes a changed setting: its names in gossip, memberlist and Consul, and its old and new value.
+// Change describes a changed setting: its names in gossip and in the real systems, and its old and new value.
 type Change struct {
 	Param      string `json:"param"`
 	Memberlist string `json:"memberlist"`
 	Consul     string `json:"consul"` // "" if Consul cannot set it
+	Loki       string `json:"loki"`   // "" if Loki and Mimir cannot set it
 	Old        string `json:"old"`
 	New        string `json:"new"`
 }
@@ -98,47 +111,18 @@ type Change struct {
 // changesFrom lists the settings that differ from the old ones.
 func (s Settings) changesFrom(old Settings) []Change {
 	changes := []Change{}
-	for _, name := range swim.SettingNames() {
+	for _, name := range settingNames() {
 		before, after := old.value(name.Param), s.value(name.Param)
 		if before != after {
 			changes = append(changes, Change{
 				Param:      fullName(name.Param),
 				Memberlist: name.Memberlist,
 				Consul:     name.Consul,
+				Loki:       name.Loki,
 				Old:        before,
 				New:        after,
 			})
 		}
 	}
 	return changes
-}
-
-// changeText lists the settings that differ from the old ones, as --param takes them.
-func (s Settings) changeText(old Settings) string {
-	var changes []string
-	for _, c := range s.changesFrom(old) {
-		changes = append(changes, c.Param+"="+c.New)
-	}
-	return text.And(changes)
-}
-
-// consulConfig returns a block in HCL with the changes that Consul can make, or "" if there are none. pool is the name
-// of the block: gossip_lan or gossip_wan.
-func consulConfig(pool string, changes []Change) string {
-	var lines strings.Builder
-	for _, c := range changes {
-		if c.Consul == "" {
-			continue
-		}
-		value := c.New
-		if _, err := strconv.Atoi(value); err != nil { // a duration, which is a string in HCL
-			value = strconv.Quote(value)
-		}
-		fmt.Fprintf(&lines, "  %s = %s\n", c.Consul, value)
-	}
-
-	if lines.Len() == 0 {
-		return ""
-	}
-	return pool + " {\n" + lines.String() + "}\n"
 }

@@ -2,7 +2,6 @@ package tuning
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gossip/internal/base/problem"
@@ -13,6 +12,7 @@ import (
 type Options struct {
 	Seed     uint64
 	Theory   bool  // predict only, without simulations
+	IsBrief  bool  // make only the simulations that Advice.WriteText needs
 	Memory   int64 // the bytes that the simulations may use; 0 means no limit
 	Progress func(what string, done, total int, running float64)
 }
@@ -27,8 +27,16 @@ type Advice struct {
 	Goals       Targets `json:"goals"`
 	Seed        uint64  `json:"seed"`
 
-	Faults    []string   `json:"faults,omitempty"`
-	Unhelpful []Settings `json:"unhelpful,omitempty"` // the settings that failed to protect the healthy members
+	Faults     []string   `json:"faults,omitempty"`
+	Among      string     `json:"among,omitempty"`
+	Unhelpful  []Settings `json:"unhelpful,omitempty"`   // the settings that left pool deaths
+	StaysSplit bool       `json:"stays_split,omitempty"` // Start reconnects too rarely to recover from the incident
+
+	// Repair lists the nodes that the pool declares dead whatever the settings. If there is a recommendation, it lists
+	// the nodes that still believe in deaths that the pool does not.
+	Repair []int `json:"repair,omitempty"`
+	// Protectable lists the other members, if no settings protect all members, but some settings protect these.
+	Protectable []int `json:"protectable,omitempty"`
 
 	Start       Result   `json:"start"`
 	Recommended *Result  `json:"recommended"` // equals Start if that meets the goals; null without goals
@@ -36,14 +44,18 @@ type Advice struct {
 	Rejected    []Result `json:"rejected"`    // the settings that met the goals in theory, but failed their checks
 	Changes     []Change `json:"changes"`     // the changes from Start to Recommended or Closest
 
-	// ConsulConfig is a block in HCL with the values of Recommended or Closest that differ from Consul's defaults.
+	// ConsulConfig is a block in HCL with the values of Recommended or Closest that differ from Consul's defaults. For
+	// the preset loki, LokiConfig has such a block in YAML instead.
 	ConsulConfig string   `json:"consul_config"`
+	LokiConfig   string   `json:"loki_config,omitempty"`
 	Warnings     []string `json:"warnings"`
 
-	Notes       []string `json:"-"` // notes on the source of the latencies, adapted parameters and idle faults
-	isPreset    bool     // the starting point has the values of the preset
-	theory      bool     // see Options.Theory
-	hasNoRemedy bool     // no settings protect the healthy members from the faults
+	Notes []string `json:"-"` // notes on the source of the latencies, and on settings that do nothing
+
+	net           *network
+	theory        bool    // see Options.Theory
+	hasNoRemedy   bool    // no settings prevent the pool deaths of the incident
+	detectLimitMS float64 // the longest detection time that the search for a remedy allowed
 }
 
 // maxAttempts is the number of candidates whose checks may fail before the search gives up.
@@ -60,45 +72,103 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		return a, err
 	}
 
+	whole, err := n.wholeScenario()
+	if err != nil {
+		return a, err
+	}
+	if o.Theory && n.unmodeled != nil {
+		return a, problem.Usagef("--theory has no formulas for %s", text.And(n.unmodeled)).
+			WithHint("omit --theory to simulate the network")
+	}
+
 	a = n.newAdvice(o)
+	a.Notes = slices.Concat(whole.NetworkNotes, whole.ParamNotes, q.unusedNotes())
 	var incident *replayer
 	if len(q.Faults) > 0 {
-		if incident, err = n.newReplayer(ctx, o); err != nil {
+		if incident, err = n.newReplayer(ctx, whole, o); err != nil {
 			return a, err
 		}
 		a.Notes = append(a.Notes, incident.notes...)
 	}
 
-	// assess predicts what settings achieve, simulates them, and compares the result with the goals.
-	assess := func(s Settings) (r Result, err error) {
-		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
-		if !o.Theory {
-			r.Check, err = n.check(ctx, s, a.Goals, o)
-		}
-		r.judge(a.Goals, n.nodes)
-		return r, err
-	}
-	if a.Start, err = assess(n.start); err != nil {
+	assess := n.assessor(ctx, a.Goals, o)
+	if err := a.searchGoals(assess); err != nil {
 		return a, err
-	}
-
-	switch {
-	case !a.hasGoals(): // there is nothing to recommend
-	case a.Start.acceptable():
-		a.Recommended = new(a.Start)
-	default:
-		if err := a.search(n.candidates(), assess); err != nil {
-			return a, err
-		}
 	}
 	if incident != nil {
 		if err := a.searchIncident(ctx, incident, assess); err != nil {
 			return a, err
 		}
 	}
+	if err := a.measureOutages(ctx, o); err != nil {
+		return a, err
+	}
 
+	if n.unmodeled != nil {
+		a.dropPredictions()
+	}
 	err = a.describeChanges()
 	return a, err
+}
+
+// assessor predicts what settings achieve, simulates them, and compares the result with the goals.
+type assessor func(Settings) (Result, error)
+
+// assessor returns an assessor that simulates the same settings only once.
+func (n *network) assessor(ctx context.Context, goals Targets, o Options) assessor {
+	known := make(map[Settings]Result)
+	return func(s Settings) (r Result, err error) {
+		if r, isKnown := known[s]; isKnown {
+			return r, nil
+		}
+
+		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
+		if !o.Theory {
+			r.Check, err = n.check(ctx, s, goals, o)
+		}
+		r.judge(goals, n.nodes)
+		known[s] = r
+		return r, err
+	}
+}
+
+// searchGoals sets Start, and searches for settings that meet the goals, regardless of an incident.
+func (a *Advice) searchGoals(assess assessor) (err error) {
+	if a.Start, err = assess(a.net.start); err != nil {
+		return err
+	}
+
+	hasEvidence := a.Start.Check != nil || a.net.unmodeled == nil
+	switch {
+	case !hasEvidence && !a.isOnlyIncident():
+		return problem.Usagef("advise has no formulas for %s, and simulating %s would take too long",
+			text.And(a.net.unmodeled), text.Count(a.Nodes, "node")).WithHint("use fewer nodes, or omit that setting")
+	case !a.hasGoals(): // there is nothing to recommend
+		return nil
+	case a.Start.acceptable():
+		a.Recommended = new(a.Start)
+		return nil
+	}
+	return a.search(a.net.candidates(), assess)
+}
+
+// dropPredictions removes the predictions from all results. If the formulas do not cover a setting, they can still
+// choose what to simulate, but their figures may be wrong.
+func (a *Advice) dropPredictions() {
+	results := []*Result{&a.Start, a.Recommended, a.Closest}
+	for i := range a.Rejected {
+		results = append(results, &a.Rejected[i])
+	}
+
+	for _, r := range results {
+		if r == nil {
+			continue
+		}
+		r.Predicted = Prediction{}
+		if r.Check != nil {
+			r.Check.Predicted = Prediction{}
+		}
+	}
 }
 
 // newAdvice returns advice that describes the question, and has no results yet.
@@ -117,26 +187,16 @@ func (n *network) newAdvice(o Options) Advice {
 		},
 		Seed:     o.Seed,
 		Faults:   q.Faults,
+		Among:    q.Among,
 		Rejected: []Result{},
 		Changes:  []Change{},
-		Notes:    slices.Concat(n.sweep.NetworkNotes, n.sweep.ParamNotes),
-		isPreset: n.start == n.preset,
+		net:      n,
 		theory:   o.Theory,
 	}
 }
 
 // search sets Recommended, or else Closest. It sets neither if there are no candidates.
-func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, error)) error {
-	tried := []Result{a.Start}
-	assessOnce := func(s Settings) (Result, error) {
-		if i := slices.IndexFunc(tried, func(r Result) bool { return r.Settings == s }); i >= 0 {
-			return tried[i], nil
-		}
-		r, err := assess(s)
-		tried = append(tried, r)
-		return r, err
-	}
-
+func (a *Advice) search(candidates []*candidate, assess assessor) error {
 	// The targets begin as the goals. After each failed check they become stricter, which selects another candidate.
 	targets := a.Goals
 	for range maxAttempts {
@@ -145,7 +205,7 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 			break
 		}
 
-		r, err := assessOnce(s)
+		r, err := assess(s)
 		if err != nil || r.acceptable() {
 			a.Recommended = &r
 			return err
@@ -159,7 +219,7 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 	if len(candidates) == 0 {
 		return nil
 	}
-	r, err := assessOnce(closest(candidates, targets))
+	r, err := assess(closest(candidates, targets))
 	if r.acceptable() { // the prediction was too cautious
 		a.Recommended = &r
 	} else {
@@ -179,111 +239,10 @@ func (a Advice) final() Result {
 	return a.Start
 }
 
-// describeChanges sets Changes, ConsulConfig and Warnings.
-func (a *Advice) describeChanges() error {
-	// Consul has one block of settings for a LAN and one for a WAN, each with its own defaults.
-	pool, preset := "gossip_lan", DefaultPreset
-	if a.Preset == "consul-wan" {
-		pool, preset = "gossip_wan", a.Preset
-	}
-	defaults, err := presetSettings(preset)
-	if err != nil {
-		return err
-	}
-
-	final := a.final()
-	a.Changes = final.Settings.changesFrom(a.Start.Settings)
-	a.Warnings = []string{}
-	if !a.Start.Fits {
-		a.Warnings = append(a.Warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
-			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
-			timeText(a.RoundTripMS), a.Start.Settings.value("timeout"), a.Start.Settings.value("interval")))
-	}
-	if final.Settings.Suspicion < lifeguardFrom {
-		a.Warnings = append(a.Warnings, fmt.Sprintf("With a suspicion multiplier below %d, memberlist waits for no "+
-			"confirmations, so one overloaded node can get healthy members declared dead.", lifeguardFrom))
-	}
-	// If refutations are reliable, a node survives a pause that is longer than the probe interval. So a shorter
-	// prediction means that they are not; see model.longestPause.
-	if final.Predicted.PauseMS <= text.Milliseconds(final.Settings.Interval) {
-		a.Warnings = append(a.Warnings, "Refutations often fail to reach all nodes in time, so any pause that causes "+
-			"a suspicion risks a false alarm. More retransmissions (swim_retransmit) reduce that risk.")
-	}
-
-	if len(a.Changes) == 0 {
-		return nil
-	}
-	inConsul := final.Settings.changesFrom(defaults)
-	a.ConsulConfig = consulConfig(pool, inConsul)
-	for _, c := range inConsul {
-		if c.Consul == "" {
-			a.Warnings = append(a.Warnings, fmt.Sprintf("The figures assume %s = %s, which Consul cannot set; it "+
-				"uses %s.", c.Memberlist, c.New, c.Old))
-		}
-	}
-	return nil
-}
-
 // hasGoals reports whether the question sets a goal for the detection time, the false alarms or the pause.
 func (a Advice) hasGoals() bool { return a.Goals != Targets{} }
 
+// isOnlyIncident reports whether the only goal is that of an incident.
+func (a Advice) isOnlyIncident() bool { return len(a.Faults) > 0 && !a.hasGoals() }
+
 func (a Advice) missesGoals() bool { return a.Recommended == nil && a.hasGoals() }
-
-// Err returns a problem of the kind Missed if no settings meet the goals. Its hint says what is achievable.
-func (a Advice) Err() error {
-	if a.hasNoRemedy {
-		hint := "tuning does not help against these faults; repair the affected nodes, or stop them"
-		if a.hasGoals() {
-			hint = "relax the other goals, which rule out some settings"
-		}
-		return &problem.Error{
-			Kind: problem.Missed,
-			Text: "found no settings with which no healthy member is declared dead",
-			Hint: hint,
-		}
-	}
-	if !a.missesGoals() {
-		return nil
-	}
-
-	if a.Closest == nil {
-		return &problem.Error{
-			Kind: problem.Missed,
-			Text: fmt.Sprintf("no probe interval up to %v fits a round trip of %s",
-				maxInterval, timeText(a.RoundTripMS)),
-			Hint: "check the latencies and their unit",
-		}
-	}
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: "found no settings that meet the goals",
-		Hint: "relax a goal; the closest settings achieve " + text.And(a.achievable()),
-	}
-}
-
-// achievable describes what the settings in Closest achieve, with one phrase for each goal that is set.
-func (a Advice) achievable() (phrases []string) {
-	// A simulation of the whole network overrides a prediction that was too optimistic.
-	r := a.Closest
-	detect, alarms, pause := r.Predicted.DetectMS, r.Predicted.FalseAlarms, r.Predicted.PauseMS
-	if c := r.Check; c != nil && c.Nodes == a.Nodes {
-		detect = max(detect, c.Crash.MeanMS)
-		alarms = max(alarms, c.Idle.FalseAlarms)
-		pause = c.Pause.PauseMS
-	}
-
-	if a.Goals.DetectMS > 0 {
-		phrases = append(phrases, "a detection time of "+timeText(detect))
-	}
-	if a.Goals.FalseAlarms > 0 {
-		phrases = append(phrases, rateText(alarms)+" false alarms per node and hour")
-	}
-	if a.Goals.PauseMS > 0 {
-		if r.Check != nil && !r.Check.Pause.passed() {
-			phrases = append(phrases, "no pause without false alarms")
-		} else {
-			phrases = append(phrases, "a pause of "+timeText(pause))
-		}
-	}
-	return phrases
-}

@@ -31,7 +31,7 @@ type Verdicts struct {
 type Result struct {
 	Settings  Settings   `json:"settings"`
 	Fits      bool       `json:"fits_round_trips"` // the timeout and the period are long enough
-	Predicted Prediction `json:"predicted"`
+	Predicted Prediction `json:"predicted,omitzero"`
 	Check     *Check     `json:"check"` // null without a simulation
 	Verdicts  Verdicts   `json:"verdicts"`
 

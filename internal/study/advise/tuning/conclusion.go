@@ -1,0 +1,154 @@
+package tuning
+
+import (
+	"fmt"
+	"slices"
+
+	"gossip/internal/base/text"
+	"gossip/internal/sim"
+	"gossip/internal/study/incident"
+)
+
+// This file has the sentences above the table: what happened, and what to do.
+
+// findings says what happens in the incident with the starting point.
+func (a Advice) findings() []string {
+	if a.Start.Incident == nil {
+		return nil
+	}
+
+	summary := a.Start.Incident.Outcome.summary
+	sentences := []string{summary.PoolSentence()}
+	if summary.PrivateRuns > 0 && len(a.Changes) == 0 { // with changes, the table has these deaths
+		sentences = append(sentences, summary.PrivateSentence())
+	}
+	if a.StaysSplit {
+		sentences = append(sentences, "The pool stays split after the faults.")
+	}
+	return sentences
+}
+
+// conclusion says what to do.
+func (a Advice) conclusion() []string {
+	hasChanges := len(a.Changes) > 0
+	switch {
+	case a.hasNoRemedy:
+		return a.withoutRemedy()
+	case a.Recommended != nil && a.Recommended.Incident != nil:
+		return a.withRemedy()
+	case !a.hasGoals():
+		return []string{"For a recommendation, set a goal with --detect, --false-alarms or --pause."}
+	case a.Recommended != nil && hasChanges:
+		return []string{"Recommended: change " + a.changesText() + "."}
+	case a.Recommended != nil:
+		return []string{"Recommended: change nothing."}
+	case hasChanges:
+		return []string{"No settings meet the goals. To come closest, change " + a.changesText() + "."}
+	}
+	return []string{"No settings meet the goals, or come closer than these."}
+}
+
+// withRemedy is the conclusion for an incident in which the recommended settings leave no pool death.
+func (a Advice) withRemedy() (sentences []string) {
+	summary := a.Recommended.Incident.Outcome.summary
+	switch {
+	case len(a.Changes) > 0:
+		sentences = append(sentences, "Recommended: change "+a.changesText()+".")
+	case summary.PrivateRuns == 0:
+		sentences = append(sentences, "Recommended: change nothing.")
+	default:
+		sentences = append(sentences, "No setting needs to change.")
+	}
+
+	areOpinionsUsual := 2*summary.PrivateRuns > summary.Runs
+	if len(a.Repair) > 0 && len(a.Changes) == 0 {
+		sentences = append(sentences, "Repair "+a.who(a.Repair)+".")
+	} else if len(a.Repair) > 0 && areOpinionsUsual {
+		sentences = append(sentences, "Also repair "+a.who(a.Repair)+", where others still appear dead.")
+	}
+	if a.Among != "" {
+		sentences = append(sentences, "This protects only the members of --among, and longer faults were not tried.")
+	}
+	return append(sentences, a.doubts()...)
+}
+
+// doubts returns a sentence if the runs are too few to rely on the recommendation.
+func (a Advice) doubts() []string {
+	const (
+		enoughRuns   = 20
+		enoughDeaths = 3 // if fewer runs had a pool death, a useless change passes with a probability above 5%
+		howToAdd     = " (set runs in a --scenario)."
+	)
+	before := a.Start.Incident.Outcome.summary
+	runs := a.Recommended.Incident.Runs
+
+	switch {
+	case before.PoolRuns > 0 && before.PoolRuns < enoughDeaths:
+		return []string{fmt.Sprintf("For such rare deaths, %d runs are too few to be sure", runs) + howToAdd}
+	case runs < enoughRuns:
+		return []string{fmt.Sprintf("This rests on only %d runs", runs) + howToAdd}
+	}
+	return nil
+}
+
+// withoutRemedy is the conclusion for an incident in which all settings leave pool deaths.
+func (a Advice) withoutRemedy() (sentences []string) {
+	if len(a.Changes) > 0 {
+		sentences = append(sentences, "Change "+a.changesText()+".")
+	}
+	sentences = append(sentences, "No setting prevents the pool deaths"+a.triedText()+".")
+
+	if len(a.Repair) == 0 {
+		return append(sentences, "No single node is to blame, so remove the cause of the faults.")
+	}
+	sentences = append(sentences, "Repair or remove "+a.who(a.Repair)+".")
+
+	const maxSelectionLength = 40
+	if others := selection(a.Protectable); len(others) > maxSelectionLength {
+		sentences = append(sentences, "To protect only the others, list them in --among.")
+	} else if others != "" {
+		sentences = append(sentences, "To protect only the others, add --among "+others+".")
+	}
+	return sentences
+}
+
+// triedText names the settings that the search has raised in vain, in parentheses. It returns "" if there are none.
+func (a Advice) triedText() string {
+	var names []string
+	for _, s := range a.Unhelpful {
+		s.Timeout = a.Start.Settings.Timeout // the timeout only follows the interval
+		s.Reconnect = a.Start.Settings.Reconnect
+		for _, c := range s.changesFrom(a.Start.Settings) {
+			names = append(names, a.net.system.nameOf(c))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+
+	slices.Sort(names)
+	return " (tried: " + text.And(slices.Compact(names)) + ")"
+}
+
+// changesText lists the changes, as in "suspicion_mult from 4 to 8".
+func (a Advice) changesText() string {
+	var phrases []string
+	for _, c := range a.Changes {
+		phrases = append(phrases, fmt.Sprintf("%s from %s to %s", a.net.system.nameOf(c), c.Old, c.New))
+	}
+	return text.And(phrases)
+}
+
+// who names nodes as the findings do. Unlike these, it lists many nodes too, and nodes beside faults at random nodes.
+func (a Advice) who(ids []int) string {
+	const maxNamed, maxLength = 5, 100
+	if len(ids) > maxNamed {
+		return text.Excerpt(text.Nodes(ids), maxLength)
+	}
+
+	counts := sim.Counts{}
+	for _, id := range ids {
+		counts[id] = 1
+	}
+	return incident.Summary{Context: a.Start.Incident.Outcome.summary.Context}.Who(counts)
+}

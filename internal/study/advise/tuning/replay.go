@@ -1,0 +1,211 @@
+package tuning
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/fault"
+	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/incident"
+	"gossip/internal/study/scenario"
+)
+
+// IncidentCheck holds the results of the runs that replay the faults of the question. They outlast the incident by one
+// suspicion timeout, so that settings cannot pass by only postponing a death.
+type IncidentCheck struct {
+	Simulation
+	Healthy  int `json:"false_alarms_healthy"`  // the false alarms, in all runs, about the members that no fault names
+	Affected int `json:"false_alarms_affected"` // the false alarms about the members that a fault names
+
+	Bandwidth float64 `json:"member_bandwidth"` // bytes per node and second
+
+	Outcome Outcome `json:"outcome"`
+}
+
+// Outcome is what the advice is based on. Its runs are those of the IncidentCheck, but they last recoveryTime longer if
+// the pool is slow to recover. Its figures are the means of the metrics with the same names.
+type Outcome struct {
+	Simulation
+	PoolDeaths    float64 `json:"pool_deaths"`
+	PrivateDeaths float64 `json:"private_deaths"`
+	StillDead     float64 `json:"still_dead"`
+	Bandwidth     float64 `json:"member_bandwidth"`
+
+	runs    []experiment.Run
+	summary incident.Summary
+}
+
+// The limits of a replay. Its work is counted in events, so that the number of runs is the same on every machine.
+const (
+	incidentBudget                   = 3e7
+	minIncidentRuns, maxIncidentRuns = 6, 40
+
+	// endlessFaultTime is how long a fault without an end is replayed, unless --until is given.
+	endlessFaultTime = 5 * time.Minute
+
+	// recoveryTime covers several attempts to reconnect, and the deaths that outdated news may cause after them.
+	recoveryTime = 3 * time.Minute
+
+	// usualStillDead is the mean of still_dead from which such deaths are usual, rather than a few late recoveries.
+	usualStillDead = 0.5
+)
+
+// replayer simulates the incident of a question. It never scales the network down, because no formulas could
+// extrapolate the result.
+type replayer struct {
+	net      *network
+	question Question // the question of net, possibly about other members
+	options  Options
+	wording  incident.Context
+	runs     int
+	notes    []string // the notes on the faults that touch nothing in the first run
+
+	members   []int         // the members to protect, in the first run
+	length    time.Duration // the length of the incident
+	silence   time.Duration // the longest time for which a fault that ends makes some nodes unreachable
+	faultsEnd bool          // all faults end within length, so the pool can recover
+}
+
+// newReplayer checks the incident, and makes one run to see how many runs the budget allows.
+func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Options) (*replayer, error) {
+	r := &replayer{net: n, question: n.question, options: o, faultsEnd: true}
+	r.wording = incident.Context{Names: nodename.FromFile(whole.File), Unit: "s", HasAmong: n.question.Among != ""}
+	for _, point := range whole.Points {
+		cfg, err := point.Setup.Config(o.Seed)
+		if err != nil {
+			return nil, err
+		}
+		if err := r.addFaults(cfg); err != nil {
+			return nil, err
+		}
+		r.members = cfg.Among
+		if point.Setup.Faults.LargestDraw(n.nodes) > 0 {
+			r.wording.DrawsNodes = true
+		}
+	}
+	if r.members == nil {
+		r.members = between(1, n.nodes)
+	}
+
+	c := n.newChecker(n.start, n.nodes, o)
+	runs, err := c.run(ctx, "the incident", c.simulation(1, r.words(c, 0), "false_alarms"))
+	if err != nil {
+		return nil, err
+	}
+	for number, typed := range n.question.Faults {
+		reason, isIdle := runs[len(runs)-1].IdleFaults[number] // a list may begin with a value that does nothing
+		if isIdle {
+			r.notes = append(r.notes, reason.Note(typed))
+		}
+	}
+
+	affordable := int(incidentBudget / sumOf(runs, "events"))
+	r.runs = max(min(affordable, maxIncidentRuns), minIncidentRuns, n.question.Runs)
+	return r, nil
+}
+
+// addFaults extends length, silence and faultsEnd to the faults of a run. It fails if a fault begins too late.
+func (r *replayer) addFaults(cfg sim.Config) error {
+	const endless = -1 // the Until of a span without an end
+	var lastEnd time.Duration
+	hasBegun := make(map[int]bool) // the key is the number of a fault
+	for _, span := range cfg.Faults.Spans(endless) {
+		// A fault that repeats has several spans. Only its first span must begin during the incident.
+		isAfterIncident := cfg.Until > 0 && span.At >= cfg.Until
+		if isAfterIncident && !hasBegun[span.Number] {
+			return problem.Usagef("fault %q begins after the incident has ended", r.question.Faults[span.Number]).
+				WithHint("raise --until, or omit it")
+		}
+		hasBegun[span.Number] = true
+
+		silencesNodes := span.Kind == fault.Pause || span.Kind == fault.Cut || span.Kind == fault.Split
+		if span.Until == endless {
+			span.Until = span.At + endlessFaultTime
+		} else if silencesNodes {
+			r.silence = max(r.silence, span.Until-span.At)
+		}
+		lastEnd = max(lastEnd, span.Until)
+	}
+	r.length = max(r.length, cmp.Or(cfg.Until, lastEnd))
+
+	end, doEnd := sim.LastFaultEnd(cfg.Faults)
+	hasLastingFault := len(cfg.Faults) > 0 && (!doEnd || end > r.length)
+	r.faultsEnd = r.faultsEnd && !hasLastingFault
+	return nil
+}
+
+// words returns the arguments of gossip simulate for the incident, with runs that last extra longer than usual.
+func (r *replayer) words(c checker, extra time.Duration) []string {
+	length := (r.length + extra).Seconds() + c.maxSuspicion()
+	return append(r.question.incidentWords(), "--until", wholeSeconds(length))
+}
+
+// replay simulates the incident with the given settings.
+func (r *replayer) replay(ctx context.Context, s Settings) (*IncidentCheck, error) {
+	return r.replayWith(ctx, r.net.newChecker(s, r.net.nodes, r.options))
+}
+
+// try is like replay, but fails with errPoolDeath at the first pool death.
+func (r *replayer) try(ctx context.Context, s Settings) (*IncidentCheck, error) {
+	c := r.net.newChecker(s, r.net.nodes, r.options)
+	c.fatalRuns = 1
+	return r.replayWith(ctx, c)
+}
+
+func (r *replayer) replayWith(ctx context.Context, c checker) (*IncidentCheck, error) {
+	var changes []string
+	for _, change := range c.changesFrom(r.net.start) {
+		changes = append(changes, r.net.system.nameOf(change)+"="+change.New)
+	}
+	what := cmp.Or(strings.Join(changes, " "), "the incident")
+
+	words := r.words(c, 0)
+	check := &IncidentCheck{Simulation: c.simulation(r.runs, words, "false_alarms", "member_bandwidth")}
+	runs, err := c.run(ctx, what, check.Simulation)
+	if err != nil {
+		return nil, err
+	}
+	check.count(runs)
+
+	// Unless a split is in question, a death that outlasts only a few runs is about to end.
+	stillDead := meanOf(runs, "still_dead")
+	mayLast := stillDead >= usualStillDead || (stillDead > 0 && r.net.start.reconnectsRarely())
+	if r.faultsEnd && mayLast {
+		words = r.words(c, recoveryTime)
+		runs, err = c.run(ctx, what, c.simulation(r.runs, words, "still_dead"))
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	metrics := metricWords("pool_deaths", "private_deaths", "still_dead", "member_bandwidth")
+	check.Outcome = Outcome{
+		Simulation:    c.command(r.runs, words, c.runWords(r.runs), metrics),
+		PoolDeaths:    meanOf(runs, "pool_deaths"),
+		PrivateDeaths: meanOf(runs, "private_deaths"),
+		StillDead:     meanOf(runs, "still_dead"),
+		Bandwidth:     meanOf(runs, "member_bandwidth"),
+		runs:          runs,
+		summary:       incident.Summarize(runs, r.wording),
+	}
+	return check, nil
+}
+
+// count sets the figures of the check, except for its Outcome.
+func (c *IncidentCheck) count(runs []experiment.Run) {
+	c.Bandwidth = meanOf(runs, "member_bandwidth")
+	for _, run := range runs {
+		for _, f := range run.Flaps {
+			if f.IsAffected {
+				c.Affected += f.Count
+			} else {
+				c.Healthy += f.Count
+			}
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package tuning
+
+import (
+	"cmp"
+	"fmt"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+// describeChanges sets Changes, the block of configuration, and Warnings.
+func (a *Advice) describeChanges() error {
+	y := a.net.system
+	defaults, err := presetSettings(y.defaults)
+	if err != nil {
+		return err
+	}
+
+	final := a.final().Settings
+	a.Changes = final.changesFrom(a.Start.Settings)
+	a.Warnings = a.warnings()
+	if len(a.Changes) == 0 {
+		return nil
+	}
+
+	configured := final.changesFrom(defaults)
+	if y.isYAML {
+		a.LokiConfig = y.config(configured)
+	} else {
+		a.ConsulConfig = y.config(configured)
+	}
+	for _, c := range configured {
+		if y.key(c) == "" {
+			a.Warnings = append(a.Warnings, fmt.Sprintf("The figures assume %s = %s, which %s cannot set; it uses %s.",
+				cmp.Or(c.Memberlist, c.Param), c.New, y.name, c.Old))
+		}
+	}
+	return nil
+}
+
+// warnings returns the risks of the starting point and of the final settings.
+func (a Advice) warnings() []string {
+	final := a.final()
+	warnings := []string{}
+	if !a.Start.Fits {
+		warnings = append(warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
+			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
+			timeText(a.RoundTripMS), a.Start.Settings.value("timeout"), a.Start.Settings.value("interval")))
+	}
+	if final.Settings.Suspicion < lifeguardFrom {
+		warnings = append(warnings, fmt.Sprintf("With a suspicion multiplier below %d, memberlist waits for no "+
+			"confirmations, so one overloaded node can get healthy members declared dead.", lifeguardFrom))
+	}
+	// If refutations are reliable, a node survives a pause that is longer than the probe interval. So a shorter
+	// prediction means that they are not; see model.longestPause.
+	if a.net.unmodeled == nil && final.Predicted.PauseMS <= text.Milliseconds(final.Settings.Interval) {
+		warnings = append(warnings, a.refutationWarning())
+	}
+	return warnings
+}
+
+func (a Advice) refutationWarning() string {
+	setting := fullName("retransmit")
+	if a.net.system.isYAML {
+		setting = "retransmit_factor"
+	}
+	return "Refutations often fail to reach all nodes in time, so any pause that causes a suspicion risks a false " +
+		"alarm. More retransmissions (" + setting + ") reduce that risk."
+}
+
+// Err returns a problem of the kind Missed if no settings meet the goals. Its hint says what is achievable.
+func (a Advice) Err() error {
+	if a.hasNoRemedy {
+		hint := "detection times above " + timeText(a.detectLimitMS) + " were not tried; --detect allows them"
+		if a.net.system.isYAML {
+			hint = a.net.system.name + " cannot change how soon a silent member is declared dead"
+		} else if a.hasGoals() {
+			hint = "the other goals rule out some settings; relax them"
+		}
+		return &problem.Error{Kind: problem.Missed, Text: "found no settings that prevent all pool deaths", Hint: hint}
+	}
+	if !a.missesGoals() {
+		return nil
+	}
+
+	if a.Closest == nil {
+		intervals := fmt.Sprint("up to ", maxInterval)
+		if a.net.system.isYAML {
+			intervals = "that " + a.net.system.name + " allows"
+		}
+		return &problem.Error{
+			Kind: problem.Missed,
+			Text: fmt.Sprintf("no probe interval %s fits a round trip of %s", intervals, timeText(a.RoundTripMS)),
+			Hint: "check the latencies and their unit",
+		}
+	}
+	return &problem.Error{
+		Kind: problem.Missed,
+		Text: "found no settings that meet the goals",
+		Hint: "relax a goal; the closest settings achieve " + text.And(a.achievable()),
+	}
+}
+
+// achievable describes what the settings in Closest achieve, with one phrase for each goal that is set.
+func (a Advice) achievable() (phrases []string) {
+	// A simulation of the whole network overrides a prediction that was too optimistic.
+	r := a.Closest
+	detect, alarms, pause := r.Predicted.DetectMS, r.Predicted.FalseAlarms, r.Predicted.PauseMS
+	if c := r.Check; c != nil && c.Nodes == a.Nodes {
+		detect = max(detect, c.Crash.MeanMS)
+		alarms = max(alarms, c.Idle.FalseAlarms)
+		pause = c.Pause.PauseMS
+	}
+
+	if a.Goals.DetectMS > 0 {
+		phrases = append(phrases, "a detection time of "+timeText(detect))
+	}
+	if a.Goals.FalseAlarms > 0 {
+		phrases = append(phrases, rateText(alarms)+" false alarms per node and hour")
+	}
+	if a.Goals.PauseMS > 0 {
+		if r.Check != nil && !r.Check.Pause.passed() {
+			phrases = append(phrases, "no pause without false alarms")
+		} else {
+			phrases = append(phrases, "a pause of "+timeText(pause))
+		}
+	}
+	return phrases
+}
