@@ -19,21 +19,31 @@ func TestWhoNamesOnlyNodesThatStandOut(t *testing.T) {
 
 	assert.Empty(t, s.Who(nil))
 	assert.Equal(t, "nodes 1..3, 9", s.Who(sim.Counts{1: 4, 2: 3, 3: 1, 9: 1}))
-	assert.Equal(t, "node 7 (and rarely 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
+	assert.Equal(t, "node 7 (and less often 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
 	assert.Equal(t, "20 different nodes", s.Who(scattered))
 
 	assert.Equal(t, "4 different nodes", s.victims(sim.Counts{1: 1, 3: 1, 5: 1, 7: 1}))
 	assert.Equal(t, "nodes 1..4", s.victims(sim.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
 
 	scattered[7] = 6
-	assert.Equal(t, "21 different nodes", s.Who(scattered), "node 7 has less than a quarter of the total")
+	assert.Equal(t, "node 7 (and less often 20 others)", s.Who(scattered))
 
 	s.Names = nodename.Table{Names: []string{"oak", "yew"}}
 	assert.Equal(t, "nodes oak and yew", s.Who(sim.Counts{1: 1, 2: 1}))
 }
 
+func TestBelieversAreNamedOnlyIfTheyAreFew(t *testing.T) {
+	s := Summary{PoolSize: 6}
+	believers := func(counts sim.Counts) string { return s.believers(sim.Deaths{Believers: counts}) }
+
+	assert.Equal(t, "nodes 1..3", believers(sim.Counts{1: 1, 2: 1, 3: 1}))
+	assert.Equal(t, "a minority", believers(sim.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
+	assert.Equal(t, "a minority, most often node 4,", believers(sim.Counts{1: 1, 2: 1, 3: 1, 4: 9}))
+}
+
 func TestSentences(t *testing.T) {
 	runWith := func(deaths, stillDead sim.Deaths, recovery ...float64) (run experiment.Run) {
+		run.Live = 7
 		run.Deaths, run.StillDead = deaths, stillDead
 		for _, seconds := range recovery {
 			run.Set("t_recover", seconds)

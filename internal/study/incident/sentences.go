@@ -106,8 +106,11 @@ func (s Summary) believers(d sim.Deaths) string {
 	}
 
 	main := mainNodes(d.Believers)
-	if len(main) < len(d.Believers) {
-		return "a minority, mostly " + s.list(main) + ","
+	switch {
+	case 2*len(main) > s.PoolSize: // the minority was another one each time
+		return "a minority"
+	case len(main) < len(d.Believers):
+		return "a minority, most often " + s.list(main) + ","
 	}
 	return s.list(main)
 }

@@ -19,6 +19,7 @@ type Summary struct {
 	Context
 
 	Runs              int
+	PoolSize          int        // the largest number of live nodes at the end of a run
 	Deaths, StillDead sim.Deaths // see sim.Result
 
 	// These fields count the runs that have a pool death, a private death, and a member that is still listed as dead.
@@ -31,6 +32,7 @@ type Summary struct {
 func Summarize(runs []experiment.Run, c Context) Summary {
 	s := Summary{Context: c, Runs: len(runs), Deaths: sim.NewDeaths(), StillDead: sim.NewDeaths()}
 	for _, run := range runs {
+		s.PoolSize = max(s.PoolSize, run.Live)
 		s.Deaths.Add(run.Deaths)
 		s.StillDead.Add(run.StillDead)
 

@@ -12,11 +12,10 @@ import (
 // This file names the nodes of a count.
 
 // maxListLength is the length of the longest list of nodes that a sentence may have, in bytes.
-const maxListLength = 40
+const maxListLength = 60
 
-// Who names the nodes that have a count, as in "node 11" or "nodes 1..20". If some of them account for most of the
-// total, it names these and counts the others. If there are too many to name, it counts all. It returns "" if there
-// are none.
+// Who names the nodes that have a count, as in "node 11" or "nodes 1..20". If some of them stand out, it names these
+// and counts the others. If there are too many to name, it counts all. It returns "" if there are none.
 func (s Summary) Who(counts sim.Counts) string {
 	switch {
 	case len(counts) == 0:
@@ -29,7 +28,7 @@ func (s Summary) Who(counts sim.Counts) string {
 
 	main := mainNodes(counts)
 	if rare := len(counts) - len(main); rare > 0 {
-		return s.list(main) + " (and rarely " + text.Count(rare, "other") + ")"
+		return s.list(main) + " (and less often " + text.Count(rare, "other") + ")"
 	}
 	return s.list(main)
 }
@@ -57,23 +56,13 @@ func (s Summary) canName(counts sim.Counts) bool {
 	return !s.idsVary() && len(s.list(mainNodes(counts))) <= maxListLength
 }
 
-// mainNodes returns the nodes without the rare ones, ascending. A node is rare if its count is below a fifth of the
-// largest count, provided that all such nodes together have at most a fifth of the total.
+// mainNodes returns the nodes that have at least a fifth of the largest count, ascending.
 func mainNodes(counts sim.Counts) (ids []int) {
-	const fifth = 5
 	largest := slices.Max(slices.Collect(maps.Values(counts)))
-
-	rareTotal := 0
 	for id, count := range counts {
-		if count*fifth < largest {
-			rareTotal += count
-		} else {
+		if 5*count >= largest {
 			ids = append(ids, id)
 		}
-	}
-
-	if rareTotal*fifth > counts.Total() {
-		return slices.Sorted(maps.Keys(counts))
 	}
 	slices.Sort(ids)
 	return ids
