@@ -12,11 +12,27 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// The bytes of IPv4 with UDP or TCP, and the timeouts after which Linux repeats a TCP segment.
-const (
-	udpHeaders, tcpHeaders, synHeaders, segmentSize = 28, 52, 60, 1448
-	synTimeout, dataTimeout                         = time.Second, 200 * time.Millisecond
+// The bytes of IPv4 with UDP or TCP.
+const udpHeaders, tcpHeaders, synHeaders, segmentSize = 28, 52, 60, 1448
+
+// The times at which Linux sends a TCP segment, counted from its first transmission. The times of a SYN are in seconds.
+// Those of data are in retransmission timeouts, each of which is minRTO plus a round trip.
+var (
+	synTimes  = []time.Duration{0, 1, 2, 3, 4, 5, 7, 11, 19, 35, 67}
+	dataTimes = []time.Duration{0, 1, 2, 4, 8, 16, 32, 64, 128, 256}
 )
+
+const minRTO = 200 * time.Millisecond
+
+// firstToArrive draws the time of the first transmission that is not lost. If all are lost, it returns the last time,
+// by which memberlist has given up.
+func firstToArrive(times []time.Duration, unit time.Duration, loss float64) time.Duration {
+	lost := 0
+	for lost < len(times)-1 && rand.Float64() < loss {
+		lost++
+	}
+	return times[lost] * unit
+}
 
 // network connects endpoints in memory. It opens no socket.
 type network struct {
@@ -108,9 +124,7 @@ func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, er
 	n, to := e.network, e.network.endpoints[addr]
 	handshake := n.latency(e.index, to.index) + n.latency(to.index, e.index)
 	bothArrive := (1 - e.lossTo(to, false)) * (1 - to.lossTo(e, false))
-	for wait := synTimeout; handshake < timeout && rand.Float64() >= bothArrive; wait *= 2 {
-		handshake += wait
-	}
+	handshake += firstToArrive(synTimes, time.Second, 1-bothArrive)
 	if e.crashed.Load() || to.crashed.Load() || n.separates(e, to) || handshake >= timeout {
 		n.tcpBytes.Add(synHeaders)
 		time.Sleep(timeout)
@@ -162,9 +176,7 @@ func (c *conn) Write(b []byte) (int, error) {
 	n.tcpBytes.Add(int64(len(b) + (segments+(segments+1)/2)*tcpHeaders)) // one ACK for two segments
 	n.largestWrite.Store(max(n.largestWrite.Load(), int64(len(b))))
 	delay := n.latency(c.from.index, c.to.index)
-	for wait := dataTimeout + 2*delay; rand.Float64() < c.from.lossTo(c.to, false) && delay < time.Minute; wait *= 2 {
-		delay += wait
-	}
+	delay += firstToArrive(dataTimes, minRTO+2*delay, c.from.lossTo(c.to, false))
 	data := bytes.Clone(b)
 	c.after(delay+c.to.lateness(), func() {
 		c.Conn.SetWriteDeadline(time.Now().Add(time.Minute)) // the other end may never read

@@ -5,11 +5,19 @@ import (
 	"time"
 )
 
-// The initial retransmission timeouts (RTO) of Linux. The RTO doubles with each retransmission.
-const (
-	synRTO  = time.Second
-	dataRTO = 200 * time.Millisecond // plus a round trip
-)
+// backoff is a schedule by which Linux retransmits a segment. The first waits are equal, and each later wait is twice
+// as long as the one before.
+type backoff struct {
+	rto        time.Duration // the initial retransmission timeout
+	equalWaits int           // the number of waits that last rto
+}
+
+// synBackoff repeats a SYN at 1, 2, 3, 4, 5, 7, 11, 19 s and so on. The equal waits are the 4 of Linux's default
+// tcp_syn_linear_timeouts, and the first one of the exponential backoff.
+var synBackoff = backoff{rto: time.Second, equalWaits: 5}
+
+// wait returns the time until the next transmission, given how many transmissions have been lost.
+func (b backoff) wait(lost int) time.Duration { return b.rto << max(0, lost-b.equalWaits) }
 
 // defaultTCPTimeout applies if a membership sets no timeout. It is memberlist's TCPTimeout in a LAN.
 const defaultTCPTimeout = 10 * time.Second
@@ -27,27 +35,33 @@ type TCP struct {
 // timeout returns Timeout, or its default.
 func (t TCP) timeout() time.Duration { return cmp.Or(t.Timeout, defaultTCPTimeout) }
 
+// dataBackoff repeats data after 1, 2, 4, 8 retransmission timeouts and so on. The first repetition is a tail loss
+// probe, which restarts the timer without doubling it.
+func (t TCP) dataBackoff() backoff {
+	const minRTO = 200 * time.Millisecond
+	return backoff{rto: minRTO + t.RoundTrip, equalWaits: 2}
+}
+
 // Delay returns the time that the handshake and the retransmissions add to the latency, and whether the packet arrives
 // before the sender gives up. happens must return true with the given probability.
 func (t TCP) Delay(happens func(probability float64) bool) (delay time.Duration, arrives bool) {
 	if t.Dials {
-		waited := t.retransmit(Either(t.Loss, t.ReturnLoss), synRTO, happens)
+		waited := t.retransmit(Either(t.Loss, t.ReturnLoss), synBackoff, happens)
 		if waited >= t.timeout() {
 			return 0, false
 		}
 		delay = waited + t.RoundTrip
 	}
 
-	waited := t.retransmit(t.Loss, dataRTO+t.RoundTrip, happens)
+	waited := t.retransmit(t.Loss, t.dataBackoff(), happens)
 	return delay + waited, waited < t.timeout()
 }
 
 // retransmit draws losses until a transmission succeeds or the sender's Timeout has passed, and returns how long the
-// sender has waited for the lost transmissions. rto is the initial retransmission timeout.
-func (t TCP) retransmit(loss float64, rto time.Duration, happens func(float64) bool) (waited time.Duration) {
-	for waited < t.timeout() && happens(loss) {
-		waited += rto
-		rto *= 2
+// sender has waited for the lost transmissions.
+func (t TCP) retransmit(loss float64, b backoff, happens func(float64) bool) (waited time.Duration) {
+	for lost := 1; waited < t.timeout() && happens(loss); lost++ {
+		waited += b.wait(lost)
 	}
 	return waited
 }
@@ -56,30 +70,28 @@ func (t TCP) retransmit(loss float64, rto time.Duration, happens func(float64) b
 func (t TCP) Answered(within time.Duration) float64 {
 	// The exchange has three steps: the handshake, the request and the reply. Each function returns the probability
 	// that its step and the later steps succeed, so they are defined in reverse order.
-	rto := dataRTO + t.RoundTrip
+	data := t.dataBackoff()
 	done := func(time.Duration) float64 { return 1 }
-	reply := func(left time.Duration) float64 { return t.succeeds(t.ReturnLoss, rto, left, done) }
-	request := func(left time.Duration) float64 { return t.succeeds(t.Loss, rto, left, reply) }
+	reply := func(left time.Duration) float64 { return t.succeeds(t.ReturnLoss, data, left, done) }
+	request := func(left time.Duration) float64 { return t.succeeds(t.Loss, data, left, reply) }
 
 	// Even without losses, the exchange takes two round trips. The remaining time is available for retransmissions.
 	slack := within - 2*t.RoundTrip
-	return t.succeeds(Either(t.Loss, t.ReturnLoss), synRTO, slack, request)
+	return t.succeeds(Either(t.Loss, t.ReturnLoss), synBackoff, slack, request)
 }
 
 // succeeds returns the probability that one step of an exchange and all later steps succeed in the time that is left.
-// rto is the initial retransmission timeout of the step. laterSteps returns the probability that the later steps
-// succeed in the time that this step leaves them.
-func (t TCP) succeeds(loss float64, rto, left time.Duration, laterSteps func(left time.Duration) float64) float64 {
+// laterSteps returns the probability that the later steps succeed in the time that this step leaves them.
+func (t TCP) succeeds(loss float64, b backoff, left time.Duration, laterSteps func(time.Duration) float64) float64 {
 	sum := 0.0
 	allLost := 1.0 // the probability that all earlier transmissions were lost
 	var waited time.Duration
 
-	for waited < min(left, t.timeout()) {
+	for lost := 1; waited < min(left, t.timeout()); lost++ {
 		firstToArrive := allLost * (1 - loss)
 		sum += float64(firstToArrive * laterSteps(left-waited)) // the conversion prevents a fused multiply-add
 		allLost *= loss
-		waited += rto
-		rto *= 2
+		waited += b.wait(lost)
 	}
 	return sum
 }
