@@ -12,10 +12,10 @@ import (
 	"gossip/internal/plugin/membership/swim"
 )
 
-// Without latency, lost data is repeated after 0.2, 0.6, 1.4, 3, 6.2, 12.6 and 25.4 s.
+// Without latency, lost data is repeated after 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8 and 25.6 s.
 func TestTCPRepeatsUntilTheTimeoutOfTheMembership(t *testing.T) {
 	for timeout, want := range map[string]time.Duration{
-		"1s": 600 * time.Millisecond, "10s": 6200 * time.Millisecond, "30s": 25400 * time.Millisecond,
+		"1s": 800 * time.Millisecond, "10s": 6400 * time.Millisecond, "30s": 25600 * time.Millisecond,
 	} {
 		l := links{
 			Model:    link.NewModel(link.Settings{Latency: link.Constant(0), Loss: 0.8}, nil),

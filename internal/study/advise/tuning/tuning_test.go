@@ -69,8 +69,8 @@ func TestFormulasByHand(t *testing.T) {
 	assert.Equal(t, 20*time.Millisecond, n.longestRoundTrip)
 	assert.InDelta(t, 8, m.minSuspicion(), 1e-9)
 	assert.InDelta(t, (3.2866+1.5050)*0.11, m.spreadTime(), 1e-3) // f = 0.9 x (3 + 2/5)
-	// There is time for one handshake, and for two attempts in each direction.
-	overTCP := 1 - 0.81*0.99*0.99
+	// There is time for one handshake, and for two retransmissions, of the request or of the reply.
+	overTCP := 1 - 0.81*0.81*(1+2*0.1+3*0.01)
 	assert.InDelta(t, 0.19*overTCP*0.3439*0.3439*0.3439, m.suspicionRate(), 1e-9)
 	assert.InEpsilon(t, 99*2.04e-5, m.missedRefutations(0), 1e-3) // e^(-0.9 x 12)
 	assert.Equal(t, []float64{10_527, 8400}, []float64{m.predict().DetectMS, m.predict().PauseMS})
