@@ -117,7 +117,7 @@ func reproduceHelp() string {
 		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
 		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table") +
 		entry("TARGET", "replaces these if each target has its own tolerance; KIND then says whether it is "+
-			"published, measured on the real library, a formula, or from that reimplementation")
+			"published, measured on the real library or on the real system, a formula, or from that reimplementation")
 
 	var b strings.Builder
 	fmt.Fprintf(&b, `

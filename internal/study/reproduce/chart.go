@@ -27,7 +27,9 @@ func (r Result) Chart() render.Chart {
 	}
 
 	label := "our result divided by the target"
-	isFromLiterature := func(row Row) bool { return row.Paper != nil && row.Origin != Measured }
+	isFromLiterature := func(row Row) bool {
+		return row.Paper != nil && row.Origin != Measured && row.Origin != RealSystem
+	}
 	if !slices.ContainsFunc(r.Rows, isFromLiterature) {
 		label += " (not from a published table)"
 	}

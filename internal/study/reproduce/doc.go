@@ -1,6 +1,6 @@
 // Package reproduce runs experiments from the literature in the simulator, and compares the results with
-// their targets: published values, measurements of a real library, formulas, and the values of an independent
-// implementation.
+// their targets: published values, measurements of a real library or program, formulas, and the values of an
+// independent implementation.
 //
 //	table, err := reproduce.Lookup("demers1", reproduce.Options{Seed: 1})
 //	result, err := table.Run(ctx, progress)

@@ -54,6 +54,7 @@ func TestOriginsOfTargets(t *testing.T) {
 		"memberlist": {Measured, SystemFormula},
 		"incidents":  {Measured},
 		"loki":       {Measured},
+		"consul":     {RealSystem},
 		"cassandra":  {Derived, independent},
 		"chitchat":   {independent},
 		"bitcoin":    {Published, Derived, independent},
@@ -72,7 +73,7 @@ func TestOriginsOfTargets(t *testing.T) {
 				require.Equal(t, row.Paper != nil, row.Origin != "", "%s %s", row.Case, row.Quantity)
 				if row.Paper != nil {
 					has[row.Origin] = true
-					isValue := row.Origin == Published || row.Origin == Measured
+					isValue := row.Origin == Published || row.Origin == Measured || row.Origin == RealSystem
 					assert.Equal(t, isValue, row.Formula == "", "a note shows each formula")
 				}
 				if row.Independent != nil {
@@ -92,7 +93,7 @@ func TestOriginsOfTargets(t *testing.T) {
 				checkKindsOfTargets(t, r, output)
 				return
 			}
-			assert.False(t, has[Measured], "only the function target makes such rows")
+			assert.False(t, has[Measured] || has[RealSystem], "only the function target makes such rows")
 			ofPaper := has[Published] || has[PaperFormula]
 			assert.Equal(t, ofPaper && !has[Derived], strings.Contains(output, "QUANTITY PAPER"), output)
 			assert.Equal(t, has[Derived], strings.Contains(output, "] our own derivation: "), output)
@@ -109,6 +110,12 @@ func TestOriginsOfTargets(t *testing.T) {
 			assert.NotContains(t, output, "other simulator")
 		})
 	}
+}
+
+func TestFiguresOfConsulAreNotShownAsPublished(t *testing.T) {
+	chart := unmeasured(consul(false)).Chart()
+	assert.Contains(t, chart.X.Label, "not from a published table")
+	assert.Equal(t, "target: measured on the real program", chart.Series[1].Name)
 }
 
 // checkKindsOfTargets checks that each row names the kind of its target, and that the output explains it.
@@ -130,6 +137,8 @@ func TestTargetsWithTolerances(t *testing.T) {
 	}{
 		"at the margin":     {target("x", PublishedTarget, "7.4").within(0.5), 7.9, "published", Agrees},
 		"beyond the margin": {target("x", MeasuredTarget, "7.4").within(0.5), 6.89, "measured", Differs},
+		"between bounds":    {target("x", RealSystemTarget, "0.96").between(0.78, 1), 0.78, "real system", Agrees},
+		"above the bounds":  {target("x", RealSystemTarget, "3.3").between(1.5, 6.2), 6.3, "real_system", Differs},
 		"within percent":    {target("x", FormulaTarget, "200").withinPercent(10), 181, "formula", Agrees},
 		"beyond percent":    {target("x", ReimplementedTarget, "2").withinPercent(10), 2.3, "reimplementation", Differs},
 		"in a range":        {target("x", MeasuredTarget, "0.60 to 0.73"), 0.73, "measured", Agrees},

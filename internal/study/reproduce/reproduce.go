@@ -72,7 +72,7 @@ func Tables(o Options) []Table {
 		rounds(o.Quick), averaging(o.Quick), pushSum(o.Quick), flood(o.Quick), plumtreeTable(o.Quick),
 		sampling(o.Quick), hyParView(o.Quick), swim(o.Quick), lifeguard(o.Quick),
 		gossipSub(o.Quick), bitcoin(o.Quick), droppers(o.Quick), liars(o.Quick),
-		memberlist(o.Quick), incidents(o.Quick), loki(o.Quick),
+		memberlist(o.Quick), incidents(o.Quick), consul(o.Quick), loki(o.Quick),
 		cassandra(o.Quick), chitchat(o.Quick), ringTable(o.Quick), purge(o.Quick),
 		bloomTable(o.Quick), compression(o.Quick, o.Spambase), priority(o.Quick), learning(o.Quick, o.Spambase),
 	}

@@ -28,6 +28,7 @@ const (
 	SystemFormula Origin = "system_formula" // the value of a formula that the makers of a system give
 	Derived       Origin = "derived"        // our own derivation
 	Measured      Origin = "measured"       // our measurement of the real library
+	RealSystem    Origin = "real_system"    // our measurement of a real program, without a harness
 )
 
 // IndependentSource is where the targets called independent come from.
@@ -49,6 +50,7 @@ func (o Origin) words() string {
 		PaperFormula:  "formula of the paper",
 		Derived:       "our own derivation",
 		Measured:      "measured on the real library",
+		RealSystem:    "measured on the real program",
 		SystemFormula: "formula of the system's makers",
 	}[o]
 }

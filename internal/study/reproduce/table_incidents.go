@@ -54,10 +54,7 @@ type ranged struct {
 }
 
 func (r ranged) figure(quantity, measured string) figure {
-	f := target(quantity, MeasuredTarget, r.mean).from(measured)
-	f.Bounds = &[2]float64{r.low, r.high}
-	f.Tolerance = fmt.Sprintf("[%v, %v]", r.low, r.high)
-	return f
+	return target(quantity, MeasuredTarget, r.mean).from(measured).between(r.low, r.high)
 }
 
 // incident returns two series: one about the nodes that the fault affects, and one about the healthy nodes.

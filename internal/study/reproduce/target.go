@@ -14,6 +14,7 @@ type TargetKind string
 const (
 	PublishedTarget     TargetKind = "published"        // a value that others have published
 	MeasuredTarget      TargetKind = "measured"         // our measurement of the real library
+	RealSystemTarget    TargetKind = "real system"      // our measurement of a real program, without a harness
 	FormulaTarget       TargetKind = "formula"          // the value of a formula, from a paper or our own
 	ReimplementedTarget TargetKind = "reimplementation" // a result of IndependentSource
 )
@@ -23,6 +24,7 @@ func (k TargetKind) meaning() string {
 	return map[TargetKind]string{
 		PublishedTarget:     "a value that the source has published",
 		MeasuredTarget:      "measured on the real library for this project, not published",
+		RealSystemTarget:    "measured on the real program for this project, without our harness, not published",
 		FormulaTarget:       "computed from the formula in its note",
 		ReimplementedTarget: independentOnly,
 	}[k]
@@ -35,6 +37,8 @@ func (f figure) targetKind() TargetKind {
 		return PublishedTarget
 	case Measured:
 		return MeasuredTarget
+	case RealSystem:
+		return RealSystemTarget
 	case PaperFormula, SystemFormula, Derived:
 		return FormulaTarget
 	}
@@ -42,8 +46,8 @@ func (f figure) targetKind() TargetKind {
 }
 
 // target returns a figure that has a single target with its own tolerance. The value is a number, which the mean
-// must equal, or a range such as "0.60 to 0.73", in which the mean must lie. The methods within and withinPercent
-// widen the tolerance:
+// must equal, or a range such as "0.60 to 0.73", in which the mean must lie. The methods within, withinPercent and
+// between widen the tolerance:
 //
 //	target("t_avg", MeasuredTarget, "0.119").withinPercent(10)
 //
@@ -58,9 +62,10 @@ func target(quantity string, kind TargetKind, value string) figure {
 
 	f.Paper = printed(value)
 	f.Origin = map[TargetKind]Origin{
-		PublishedTarget: Published,
-		MeasuredTarget:  Measured,
-		FormulaTarget:   Derived,
+		PublishedTarget:  Published,
+		MeasuredTarget:   Measured,
+		RealSystemTarget: RealSystem,
+		FormulaTarget:    Derived,
 	}[kind]
 	return f
 }
@@ -81,6 +86,13 @@ func (f figure) within(margin float64) figure {
 func (f figure) withinPercent(percent float64) figure {
 	f.Bounds = &[2]float64{f.Bounds[0] * (1 - percent/100), f.Bounds[1] * (1 + percent/100)}
 	f.Tolerance = fmt.Sprintf("±%v%%", percent)
+	return f
+}
+
+// between lets the mean lie in a range, which need not be centered on the target.
+func (f figure) between(low, high float64) figure {
+	f.Bounds = &[2]float64{low, high}
+	f.Tolerance = fmt.Sprintf("[%v, %v]", low, high)
 	return f
 }
 
