@@ -138,7 +138,7 @@ func TestTargetsWithTolerances(t *testing.T) {
 		"at the margin":     {target("x", PublishedTarget, "7.4").within(0.5), 7.9, "published", Agrees},
 		"beyond the margin": {target("x", MeasuredTarget, "7.4").within(0.5), 6.89, "measured", Differs},
 		"between bounds":    {target("x", RealSystemTarget, "0.96").between(0.78, 1), 0.78, "real system", Agrees},
-		"above the bounds":  {target("x", RealSystemTarget, "3.3").between(1.5, 6.2), 6.3, "real_system", Differs},
+		"above the bounds":  {target("x", RealSystemTarget, "3.3").between(1.5, 6.2), 6.3, "real system", Differs},
 		"within percent":    {target("x", FormulaTarget, "200").withinPercent(10), 181, "formula", Agrees},
 		"beyond percent":    {target("x", ReimplementedTarget, "2").withinPercent(10), 2.3, "reimplementation", Differs},
 		"in a range":        {target("x", MeasuredTarget, "0.60 to 0.73"), 0.73, "measured", Agrees},

@@ -54,6 +54,10 @@ func consulTarget(metric, value string) figure { return target(metric, RealSyste
 func consulCut(runs int) []series {
 	const cut = "--preset consul-lan -n 11 --latency 100us --messages 0 --fault 'cut 2..10 -> 11' --until 300s "
 
+	failedProbes := consulTarget("failed_probes", "211").between(194, 228) // 208, 209 and 215
+	failedProbes.explanation = "3 runs understate the spread: nobody probes node 11 while it is listed as dead, " +
+		"which can last minutes. A third of our runs lie in the target's range, and the others below it"
+
 	return []series{{
 		args: cut + "--among 11 --metrics false_alarms",
 		runs: runs,
@@ -68,10 +72,8 @@ func consulCut(runs int) []series {
 			consulTarget("pool_deaths", "0").between(0, 1.3),       // only node 11 believed any of these 22
 		}}},
 	}, {
-		args: cut + "--metrics failed_probes",
-		runs: runs,
-		points: []point{{name: "cut, about all nodes", figures: []figure{
-			consulTarget("failed_probes", "211").between(194, 228), // 208, 209 and 215
-		}}},
+		args:   cut + "--metrics failed_probes",
+		runs:   runs,
+		points: []point{{name: "cut, about all nodes", figures: []figure{failedProbes}}},
 	}}
 }
