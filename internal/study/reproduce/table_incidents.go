@@ -12,9 +12,9 @@ func incidents(quick bool) Table {
 	// the false deaths of the same two groups.
 	all := [][]series{
 		incident("rack loses 20% outgoing", 50, "cut 10% -> rest by 20%",
-			ranged{"0.10", 0, 0.6}, ranged{"0.15", 0, 0.6}, ranged{"0", 0, 0.1}, ranged{"0", 0, 0.1}),
+			ranged{"0.15", 0, 0.6}, ranged{"0.30", 0, 0.6}, ranged{"0.05", 0, 0.1}, ranged{"0", 0, 0.1}),
 		incident("rack loses 50% outgoing", 50, "cut 10% -> rest by 50%",
-			ranged{"19.8", 15, 25}, ranged{"18.1", 13, 23}, ranged{"0.10", 0, 0.5}, ranged{"0.05", 0, 0.5}),
+			ranged{"17.4", 12.4, 22.4}, ranged{"17.8", 12.8, 22.8}, ranged{"0", 0, 0.5}, ranged{"0.05", 0, 0.5}),
 		incident("one node without UDP", 50, "cut 1 <-> rest on udp",
 			ranged{"0", 0, 0}, ranged{"0", 0, 0}, ranged{"0", 0, 0}, ranged{"0", 0, 0}),
 		incident("rack stalls 12 s of 20", 50, "pause 10% for 12s every 20s",
@@ -22,9 +22,9 @@ func incidents(quick bool) Table {
 		incident("one starved node", 50, "lag 1 by 2s",
 			ranged{"33.4", 28, 39}, ranged{"9.1", 7.5, 11}, ranged{"0.06", 0, 0.5}, ranged{"0.06", 0, 0.5}),
 		incident("rack loses 80% incoming", 50, "cut rest -> 10% by 80%",
-			ranged{"128", 108, 147}, ranged{"57.6", 49, 66}, ranged{"5.5", 3.5, 7.5}, ranged{"7.5", 4.5, 10.5}),
+			ranged{"127", 108, 147}, ranged{"53.1", 44.6, 61.6}, ranged{"4.8", 2.8, 6.8}, ranged{"5.8", 2.8, 8.8}),
 		incident("50% outgoing, 100 nodes", 100, "cut 10% -> rest by 50%",
-			ranged{"43", 32, 53}, ranged{"36", 27, 46}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
+			ranged{"37", 26.5, 47.5}, ranged{"34", 24.5, 43.5}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
 	}
 
 	// The incident in which a rack stalls has one more figure, in its series about the affected nodes.

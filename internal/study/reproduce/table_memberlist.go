@@ -125,15 +125,15 @@ func memberlistUnderFaults() []series {
 		args: lan + "-n 100 --loss 10% --param tcp=false" + alarms,
 		runs: 20,
 		points: []point{{name: "lan, 10% loss, no TCP", figures: []figure{
-			libraryTarget("false_suspicions", "48.2"),
-			libraryTarget("member_bandwidth", "1450"),
+			libraryTarget("false_suspicions", "44.2"),
+			libraryTarget("member_bandwidth", "1350"),
 		}}},
 	}, {
 		args: lan + "-n 100 --loss 20%" + alarms,
 		runs: 10,
 		points: []point{{name: "lan, 20% loss", figures: []figure{
-			libraryTarget("false_suspicions", "159"),
-			libraryTarget("member_bandwidth", "3500"),
+			libraryTarget("false_suspicions", "146"),
+			libraryTarget("member_bandwidth", "3310"),
 		}}},
 	}, {
 		args: lan + "-n * --fault 'partition 50%' --until 2m --metrics false_positives",

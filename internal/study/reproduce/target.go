@@ -24,7 +24,7 @@ func (k TargetKind) meaning() string {
 	return map[TargetKind]string{
 		PublishedTarget:     "a value that the source has published",
 		MeasuredTarget:      "measured on the real library for this project, not published",
-		RealSystemTarget:    "measured on the real program for this project, without our harness, not published",
+		RealSystemTarget:    "measured on processes of the real program for this project, not published",
 		FormulaTarget:       "computed from the formula in its note",
 		ReimplementedTarget: independentOnly,
 	}[k]
