@@ -113,9 +113,9 @@ func memberlistUnderFaults() []series {
 			"--metrics detect_dead,detect_last,member_bandwidth",
 		runs: 30,
 		points: []point{{name: "lan, 3×100 nodes, 2% loss", figures: []figure{
-			libraryTarget("detect_dead", "11.9"),
-			libraryTarget("detect_last", "12.5"),
-			libraryTarget("member_bandwidth", "382"),
+			libraryTarget("detect_dead", "11.8"),
+			libraryTarget("detect_last", "12.4"),
+			libraryTarget("member_bandwidth", "381"),
 		}}},
 	}, {
 		args:   lan + "-n 100 --fault 'pause 7 for 11s' --until 20s --metrics false_positives",
