@@ -56,7 +56,7 @@ func consulCut(runs int) []series {
 
 	failedProbes := consulTarget("failed_probes", "211").between(194, 228) // 208, 209 and 215
 	failedProbes.explanation = "3 runs understate the spread: nobody probes node 11 while it is listed as dead, " +
-		"which can last minutes. A third of our runs lie in the target's range, and the others below it"
+		"which can last minutes. A third of our runs lie in the target's range, and most others below it"
 
 	return []series{{
 		args: cut + "--among 11 --metrics false_alarms",
