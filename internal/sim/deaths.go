@@ -25,14 +25,18 @@ func (c Counts) Total() (total int) {
 type Deaths struct {
 	// Pool counts, for each member, the deaths that more than half of the other running nodes believed.
 	Pool Counts `json:"pool,omitempty"`
-	// Private counts, for each member, the deaths that fewer nodes believed.
+	// Private counts, for each member, the deaths that fewer nodes believed, for at least BriefDeath.
 	Private Counts `json:"private,omitempty"`
-	// Believers counts, for each node, the deaths in Private that it believed.
+	// Believers counts, for each node, the deaths in Private that it believed for that long.
 	Believers Counts `json:"believers,omitempty"`
+	// Brief counts, for each member, the remaining deaths, which were refuted before the pool believed them.
+	Brief Counts `json:"brief,omitempty"`
 }
 
 // NewDeaths returns empty counts, to which Add can add.
-func NewDeaths() Deaths { return Deaths{Pool: Counts{}, Private: Counts{}, Believers: Counts{}} }
+func NewDeaths() Deaths {
+	return Deaths{Pool: Counts{}, Private: Counts{}, Believers: Counts{}, Brief: Counts{}}
+}
 
 // Add adds the counts of other.
 func (d Deaths) Add(other Deaths) {
@@ -44,10 +48,11 @@ func (d Deaths) Add(other Deaths) {
 	add(d.Pool, other.Pool)
 	add(d.Private, other.Private)
 	add(d.Believers, other.Believers)
+	add(d.Brief, other.Brief)
 }
 
 // IsZero reports whether there are no deaths.
-func (d Deaths) IsZero() bool { return len(d.Pool) == 0 && len(d.Private) == 0 }
+func (d Deaths) IsZero() bool { return len(d.Pool)+len(d.Private)+len(d.Brief) == 0 }
 
 // addPrivate adds a death of a member that only the nodes in believers have believed.
 func (d Deaths) addPrivate(member int, believers *idSet) {
@@ -72,7 +77,7 @@ func (d *Detection) SetDeaths(r *Result, faults fault.Timeline, end, unit time.D
 		a.addIfPrivate(r.Deaths, member)
 	}
 	r.Set("pool_deaths", float64(r.Deaths.Pool.Total()))
-	r.Set("private_deaths", float64(r.Deaths.Private.Total()))
+	r.Set("private_deaths", float64(r.Deaths.Private.Total()+r.Deaths.Brief.Total()))
 
 	r.StillDead = l.stillDead()
 	r.Set("still_dead", float64(l.wronglyGone.len))

@@ -40,9 +40,22 @@ func TestPoolDeathNeedsMoreThanHalfOfTheOthers(t *testing.T) {
 	tell(d, 2, 5, gossip.Alive, 2, 3)
 
 	r := deathsAt(d, 3, nil)
-	assert.Equal(t, Deaths{Pool: Counts{5: 1}, Private: Counts{4: 1}, Believers: Counts{1: 1, 2: 1}}, r.Deaths)
-	assert.Equal(t, Deaths{Pool: Counts{}, Private: Counts{4: 1, 5: 1}, Believers: Counts{1: 2, 2: 1}}, r.StillDead)
+	assert.Equal(t, Deaths{Counts{5: 1}, Counts{4: 1}, Counts{1: 1, 2: 1}, Counts{}}, r.Deaths)
+	assert.Equal(t, Deaths{Counts{}, Counts{4: 1, 5: 1}, Counts{1: 2, 2: 1}, Counts{}}, r.StillDead)
 	requireFigures(t, figures{"pool_deaths": 1, "private_deaths": 1, "still_dead": 2}, r)
+}
+
+func TestOnlyNodesThatKeepBelievingAreBelievers(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 9)
+	tell(d, 10, 8, gossip.Dead, 1, 2)
+	tell(d, 10, 9, gossip.Dead, 1, 2, 3)
+	tell(d, 12, 8, gossip.Alive, 1, 2)
+	tell(d, 12, 9, gossip.Alive, 1, 2)
+	tell(d, 13, 9, gossip.Alive, 3)
+
+	r := deathsAt(d, 20, nil)
+	assert.Equal(t, Deaths{Pool: Counts{}, Private: Counts{9: 1}, Believers: Counts{3: 1}, Brief: Counts{8: 1}}, r.Deaths)
+	requireFigures(t, figures{"private_deaths": 2}, r)
 }
 
 func TestPoolDeathsCountWhileOneNodeNeverWithdraws(t *testing.T) {

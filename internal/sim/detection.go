@@ -47,36 +47,6 @@ type Flap struct {
 	Count      int  `json:"count"`
 }
 
-// alarm is a period during which some nodes list a live node as dead.
-type alarm struct {
-	accusers idSet         // the nodes that still list the node as dead
-	endedAt  time.Duration // when an accuser last withdrew
-
-	believers idSet // the nodes that have listed the node as dead at any time of the alarm
-	isPrivate bool  // the alarm is false, and has not been part of a pool death
-}
-
-// accuse notes that a node lists the member as dead.
-func (a *alarm) accuse(node int, isPoolDeath bool) {
-	a.accusers.add(node)
-	a.believers.add(node)
-	if isPoolDeath {
-		a.isPrivate = false
-	}
-}
-
-// addIfPrivate adds the alarm about a member to deaths, if it is private. a may be nil.
-func (a *alarm) addIfPrivate(deaths Deaths, member int) {
-	if a != nil && a.isPrivate {
-		deaths.addPrivate(member, &a.believers)
-	}
-}
-
-// alarmGap is the longest interruption of an alarm: a false positive within this time after an alarm has ended
-// continues that alarm, instead of raising a new one. The gap is needed where each node judges by itself. One silence
-// of a member can then lead to verdicts that do not overlap: early accusers withdraw before late accusers begin.
-const alarmGap = 10 * time.Second
-
 // detectionTimes says how long after one crash the other nodes noticed it.
 type detectionTimes struct {
 	first time.Duration // the time until the first node suspected the crashed node or declared it dead
@@ -142,7 +112,7 @@ func (d *Detection) endSettling() {
 
 	for id, a := range d.alarms {
 		d.alarmCounts[id] = 1
-		a.isPrivate = !d.listings.isPoolDeath(id)
+		d.alarms[id] = &alarm{accusers: a.accusers, isPrivate: !d.listings.isPoolDeath(id)}
 	}
 }
 
@@ -204,17 +174,10 @@ func (d *Detection) noticedLive(o Opinion) {
 	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap): // the latest alarm continues
 		a.accuse(o.Node, d.listings.isPoolDeath(o.Member))
 	case !o.IsTold && !d.skipsAlarms: // a new alarm begins
-		a = &alarm{isPrivate: true}
+		a = &alarm{beganAt: o.At, isPrivate: true}
 		a.accuse(o.Node, d.listings.isPoolDeath(o.Member))
 		d.setAlarm(o.Member, a)
 		d.alarmCounts[o.Member]++
-	}
-}
-
-// withdraw notes that a node does not list the member as dead. a may be nil.
-func (a *alarm) withdraw(node int, now time.Duration) {
-	if a != nil && a.accusers.remove(node) {
-		a.endedAt = now
 	}
 }
 

@@ -71,6 +71,14 @@ func TestSentences(t *testing.T) {
 				"The pool had recovered fully when the last fault ended.",
 			},
 		},
+		"a death that is refuted at once": {
+			runs: []experiment.Run{runWith(sim.Deaths{Brief: sim.Counts{3: 1}}, none)},
+			want: []string{
+				"The pool declared no live member dead.",
+				"A minority briefly believed that node 3 had died (1 death).",
+				"At the end, no live member was listed as dead.",
+			},
+		},
 		"one run does not recover": {
 			runs: []experiment.Run{runWith(ofPool, ofPool), runWith(ofPool, none, 8), runWith(none, none, 0)},
 			want: []string{

@@ -28,11 +28,20 @@ func (s Summary) PoolSentence() string {
 
 // PrivateSentence says who believed the deaths that the pool did not believe. It returns "" if there are none.
 func (s Summary) PrivateSentence() string {
-	if s.PrivateRuns == 0 {
+	d := s.Deaths
+	switch {
+	case s.PrivateRuns == 0 && s.BriefRuns == 0:
 		return ""
+	case s.PrivateRuns == 0:
+		return fmt.Sprintf("A minority briefly believed that %s had died (%s).",
+			s.victims(d.Brief), s.howOften(d.Brief, s.BriefRuns))
 	}
-	return fmt.Sprintf("Only %s believed that %s had died (%s).",
-		s.believers(s.Deaths), s.victims(s.Deaths.Private), s.howOften(s.Deaths.Private, s.PrivateRuns))
+
+	counts := s.howOften(d.Private, s.PrivateRuns)
+	if s.BriefRuns > 0 {
+		counts += ", not counting brief ones"
+	}
+	return fmt.Sprintf("Only %s believed that %s had died (%s).", s.believers(d), s.victims(d.Private), counts)
 }
 
 // StillDeadSentence says who is listed as dead at the end, and by whom. It returns "" if nobody is.

@@ -22,8 +22,8 @@ type Summary struct {
 	PoolSize          int        // the largest number of live nodes at the end of a run
 	Deaths, StillDead sim.Deaths // see sim.Result
 
-	// These fields count the runs that have a pool death, a private death, and a member that is still listed as dead.
-	PoolRuns, PrivateRuns, StillDeadRuns int
+	// These fields count the runs that have each kind of death, and a member that is still listed as dead.
+	PoolRuns, PrivateRuns, BriefRuns, StillDeadRuns int
 
 	Recoveries []float64 // t_recover of each run that has it
 }
@@ -41,6 +41,9 @@ func Summarize(runs []experiment.Run, c Context) Summary {
 		}
 		if len(run.Deaths.Private) > 0 {
 			s.PrivateRuns++
+		}
+		if len(run.Deaths.Brief) > 0 {
+			s.BriefRuns++
 		}
 		if !run.StillDead.IsZero() {
 			s.StillDeadRuns++

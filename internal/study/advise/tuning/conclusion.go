@@ -64,7 +64,7 @@ func (a Advice) withRemedy() (sentences []string) {
 	if len(a.Repair) > 0 && len(a.Changes) == 0 {
 		sentences = append(sentences, "Repair "+a.who(a.Repair)+".")
 	} else if len(a.Repair) > 0 && areOpinionsUsual {
-		sentences = append(sentences, "Also repair "+a.who(a.Repair)+", where others still appear dead.")
+		sentences = append(sentences, "Also repair "+a.who(a.Repair)+", which will still list others as dead.")
 	}
 	if a.Among != "" {
 		sentences = append(sentences, "This protects only the members of --among, and longer faults were not tried.")

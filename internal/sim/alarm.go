@@ -1,0 +1,57 @@
+package sim
+
+import "time"
+
+// alarm is a period during which some nodes list a live node as dead.
+type alarm struct {
+	accusers idSet         // the nodes that still list the node as dead
+	beganAt  time.Duration // when the first node declared it dead
+	endedAt  time.Duration // when an accuser last withdrew
+
+	lateWithdrawers idSet // the accusers that have withdrawn, but not within BriefDeath after beganAt
+	isPrivate       bool  // the alarm is false, and has not been part of a pool death
+}
+
+// alarmGap is the longest interruption of an alarm: a false positive within this time after an alarm has ended
+// continues that alarm, instead of raising a new one. The gap is needed where each node judges by itself. One silence
+// of a member can then lead to verdicts that do not overlap: early accusers withdraw before late accusers begin.
+const alarmGap = 10 * time.Second
+
+// BriefDeath is about twice the time in which a refutation reaches a whole pool. A node that believes a death for a
+// shorter time has only heard of it early, so nothing is wrong with that node.
+const BriefDeath = 3 * time.Second
+
+// accuse notes that a node lists the member as dead.
+func (a *alarm) accuse(node int, isPoolDeath bool) {
+	a.accusers.add(node)
+	if isPoolDeath {
+		a.isPrivate = false
+	}
+}
+
+// withdraw notes that a node does not list the member as dead. a may be nil.
+func (a *alarm) withdraw(node int, now time.Duration) {
+	if a == nil || !a.accusers.has(node) {
+		return
+	}
+
+	a.accusers.remove(node)
+	a.endedAt = now
+	if now-a.beganAt >= BriefDeath {
+		a.lateWithdrawers.add(node)
+	}
+}
+
+// addIfPrivate adds the alarm about a member to deaths, if it is private. a may be nil.
+func (a *alarm) addIfPrivate(deaths Deaths, member int) {
+	if a == nil || !a.isPrivate {
+		return
+	}
+
+	believers := a.accusers.union(&a.lateWithdrawers)
+	if believers.len == 0 {
+		deaths.Brief[member]++
+		return
+	}
+	deaths.addPrivate(member, believers)
+}
