@@ -103,6 +103,10 @@ func (r *Report) Result() Result {
 // addNotes adds all notes to a result that has its points.
 func (r *Report) addNotes(result *Result) {
 	noted := r.notedMetrics()
+	if r.studiesIncident() && !r.choosesMetrics() { // programs also read the metrics that the text of an incident omits
+		omitted := []string{"false_positives", "coverage", "t_avg", "t_last"}
+		noted = scenario.MetricNames(r.applicable(slices.Concat(noted, omitted)))
+	}
 	result.Warnings = slices.Concat(r.design.ModelNotes, r.missedNodesNotes(noted...))
 
 	for _, n := range r.notesWithoutHead(noted) {
