@@ -43,10 +43,11 @@ var (
 )
 
 // TestMeasure runs clusters of the real memberlist in virtual time, and prints the targets of gossip reproduce
-// memberlist. memberlist seeds its own random numbers, so the results vary:
+// memberlist. memberlist seeds its own random numbers, so the results vary. Without -args, go test would take
+// -n as its own flag, and run nothing:
 //
-//	go test -run Measure -scenario crash -config wan -length 150s -runs 40
-//	go test -run Measure -scenario incident -n 50 -length 2m -runs 20 -out 0.5
+//	go test -run Measure -timeout 0 -args -scenario crash -config wan -length 150s -runs 40
+//	go test -run Measure -timeout 0 -args -scenario incident -n 50 -length 2m -runs 20 -out 0.5
 func TestMeasure(t *testing.T) {
 	if *scenario == "" {
 		t.Skip("this is a measurement, not a check; select a -scenario to run it")

@@ -18,7 +18,7 @@ var (
 // split is a partition in a cluster of Loki or Mimir, which lacks Serf's attempts to reconnect. It returns the metrics
 // still_dead and, if no member is listed as dead at the end, t_recover:
 //
-//	go test -run Measure -scenario split -config loki -n 30 -cut-off 15 -pause 5m -length 10m -rejoin 1m -runs 40
+//	go test -run Measure -timeout 0 -args -scenario split -config loki -n 30 -cut-off 15 -pause 4m -length 5m
 func (c *cluster) split() map[string]float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), *length)
 	var wg sync.WaitGroup
