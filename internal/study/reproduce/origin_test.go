@@ -118,6 +118,16 @@ func TestFiguresOfConsulAreNotShownAsPublished(t *testing.T) {
 	assert.Equal(t, "target: measured on the real program", chart.Series[1].Name)
 }
 
+func TestEveryMeasuredTargetHasAVerdict(t *testing.T) {
+	for _, table := range Tables(Options{}) {
+		for _, row := range unmeasured(table).Rows {
+			if row.Origin == Measured || row.Origin == RealSystem {
+				assert.False(t, row.isForComparison, "%s: %s %s", table.Name, row.Case, row.Quantity)
+			}
+		}
+	}
+}
+
 // checkKindsOfTargets checks that each row names the kind of its target, and that the output explains it.
 func checkKindsOfTargets(t *testing.T, r Result, output string) {
 	for _, row := range r.Rows {

@@ -53,10 +53,10 @@ func consulTarget(metric, value string) figure { return target(metric, RealSyste
 // consulCut returns the series of an incident in which node 11 receives packets only from node 1.
 func consulCut(runs int) []series {
 	const cut = "--preset consul-lan -n 11 --latency 100us --messages 0 --fault 'cut 2..10 -> 11' --until 300s "
-
-	failedProbes := consulTarget("failed_probes", "211").between(194, 228) // 208, 209 and 215
-	failedProbes.explanation = "3 runs understate the spread: nobody probes node 11 while it is listed as dead, " +
+	const fewRuns = "3 runs probably understate the spread: nobody probes node 11 while it is listed as dead, " +
 		"which can last minutes. A third of our runs lie in the target's range, and most others below it"
+
+	failedProbes := consulTarget("failed_probes", "211").between(194, 228).explainedBy(fewRuns) // 208, 209 and 215
 
 	return []series{{
 		args: cut + "--among 11 --metrics false_alarms",

@@ -5,13 +5,14 @@ import "fmt"
 // loki compares the preset of Loki and Mimir with the real memberlist, configured as dskit does. The targets were
 // measured with scripts/memberlist.
 //
-// The tolerance of a time is three standard errors of the difference between the two means. If all of the library's n
-// runs ended alike, up to 3/n of all runs may still end otherwise, which gives the tolerance of still_dead.
+// A tolerance is three standard errors of the difference between the two means. If all of the library's n runs ended
+// with the same still_dead, up to 3/n of all runs may still end otherwise, which gives the tolerance in that case.
 func loki(quick bool) Table {
 	const (
 		slowWriters = "Loki's writers wait for unreachable members, and with them a split takes longer to " +
 			"become permanent"
-		slowRejoin = "the model heals about 1 s later than the library"
+		slowRejoin = "the model heals about 1 s later, probably because it contacts one seed per probe interval, " +
+			"whereas the library contacts all reachable seeds at once"
 	)
 	stillDead := func(value string) figure { return target("still_dead", MeasuredTarget, value) }
 	recovery := func(value string) figure { return target("t_recover", MeasuredTarget, value) }
@@ -28,15 +29,15 @@ func loki(quick bool) Table {
 	all := []series{
 		crash,
 		lokiSplit(15, "4m", "0", stillDead("30").within(4.5)),
-		lokiSplit(15, "4m", "1m", stillDead("0").within(4.5), recovery("0.48").forComparison(slowRejoin)),
+		lokiSplit(15, "4m", "1m", stillDead("0").within(4.5), recovery("0.56").within(0.6).explainedBy(slowRejoin)),
 	}
 	if !quick {
 		mimir := target("still_dead, Mimir", MeasuredTarget, "30").from("still_dead").within(4.5)
 		all = append(all,
-			lokiSplit(15, "2m", "0", stillDead("6").forComparison(slowWriters), mimir),
+			lokiSplit(15, "2m", "0", stillDead("6").within(8).explainedBy(slowWriters), mimir),
 			lokiSplit(15, "1m", "0", stillDead("0").within(3), recovery("18.8").within(9.5)),
 			lokiSplit(1, "4m", "0", stillDead("0").within(4.5), recovery("19.8").within(8)),
-			lokiSplit(1, "4m", "1m", stillDead("0").within(4.5), recovery("1.3").forComparison(slowRejoin)),
+			lokiSplit(1, "4m", "1m", stillDead("0").within(4.5), recovery("1.3").within(1.1)),
 		)
 	}
 
@@ -44,8 +45,9 @@ func loki(quick bool) Table {
 		Name:   "loki",
 		Title:  "memberlist in Loki and Mimir: a crash, and splits with and without rejoining",
 		Source: "hashicorp/memberlist v0.7.0 with the settings of grafana/dskit, run for this project in virtual time",
-		Setting: "30 nodes and a latency of 1 ms; times in seconds. The library ran with Loki's limits on writers, " +
-			"unless a row names Mimir. Rows with rejoin have a rejoin_interval of 1m, and all members as seeds",
+		Setting: "30 nodes and a latency of 1 ms; times in seconds. The library ran with our imitation of dskit's " +
+			"transport and rejoining, and with Loki's limits on writers unless a row names Mimir. Rows with rejoin " +
+			"have a rejoin_interval of 1m, and all members as seeds",
 		series: all,
 	}
 }

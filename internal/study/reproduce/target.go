@@ -108,6 +108,12 @@ func (f figure) forComparison(reason string) figure {
 	return f
 }
 
+// explainedBy gives the known reason why a figure may miss its target. Such a figure differs, but does not fail.
+func (f figure) explainedBy(reason string) figure {
+	f.explanation = reason
+	return f
+}
+
 // from sets the name of the metric or measured value that a figure reads. The default is the name of its quantity.
 func (f figure) from(measured string) figure {
 	f.measured = measured
