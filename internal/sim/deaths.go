@@ -95,7 +95,7 @@ func (l *listings) stillDead() Deaths {
 	for member := range l.wronglyGone.all {
 		listed := l.byMember[member]
 		believers := listed.asDead.union(&listed.asLeft)
-		if l.isMajority(believers.len, member) {
+		if l.isMajority(believers, member) {
 			deaths.Pool[member] = 1
 		} else {
 			deaths.addPrivate(member, believers)

@@ -68,6 +68,29 @@ func TestPoolDeathsCountWhileOneNodeNeverWithdraws(t *testing.T) {
 	requireFigures(t, figures{"pool_deaths": 2, "private_deaths": 0}, deathsAt(d, 40, nil))
 }
 
+// Each node believes the death for a second, one after the other. No 10 s have more than 3 of the 8 others.
+func TestOldWithdrawalsDoNotAddUpToAPoolDeath(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 9)
+	for node := 1; node <= 8; node++ {
+		tell(d, 5*node, 9, gossip.Dead, node)
+		tell(d, 5*node+1, 9, gossip.Alive, node)
+	}
+	requireFigures(t, figures{"pool_deaths": 0, "private_deaths": 1}, deathsAt(d, 50, nil))
+}
+
+func TestPoolDeathsCountWhileOneNodeFlaps(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 5)
+	for second := 0; second <= 60; second += 5 {
+		believers := []int{1}
+		if second%30 == 0 {
+			believers = []int{1, 2, 3, 4}
+		}
+		tell(d, second, 5, gossip.Dead, believers...)
+		tell(d, second+1, 5, gossip.Alive, believers...)
+	}
+	requireFigures(t, figures{"pool_deaths": 3}, deathsAt(d, 70, nil))
+}
+
 func TestPoolDeathThatIsRefutedWhileItSpreads(t *testing.T) {
 	d := fullViewDetection(t, Config{Request: Request{Listings: true}}, 5)
 	tell(d, 1, 5, gossip.Suspect, 1)
@@ -91,6 +114,17 @@ func TestPausedAndCrashedNodesAreNotPartOfThePool(t *testing.T) {
 		tell(d, 1, 10, gossip.Dead, 8, 9)
 		assert.Equal(t, Counts{10: 1}, deathsAt(d, 2, nil).Deaths.Pool)
 	}
+}
+
+func TestPausedBelieversHaveNoVote(t *testing.T) {
+	d := fullViewDetection(t, Config{}, 8)
+	tell(d, 1, 8, gossip.Dead, 1, 2, 3)
+	d.Apply(&fault.Change{Kind: fault.Pause, Nodes: []int{1, 2, 3}})
+	tell(d, 2, 8, gossip.Dead, 4)
+
+	r := deathsAt(d, 3, nil)
+	assert.Empty(t, r.Deaths.Pool)
+	assert.Equal(t, Counts{8: 1}, r.StillDead.Private)
 }
 
 func TestRecoveryFromARestartIsNoFalseDeath(t *testing.T) {

@@ -43,8 +43,6 @@ func (s *idSet) set(id int, isIn bool) {
 	}
 }
 
-func (s *idSet) clear() { *s = idSet{words: s.words[:0]} }
-
 // all iterates over the IDs in ascending order.
 func (s *idSet) all(yield func(int) bool) {
 	for i, word := range s.words {
@@ -56,9 +54,19 @@ func (s *idSet) all(yield func(int) bool) {
 	}
 }
 
+func (s *idSet) clone() *idSet { return &idSet{words: slices.Clone(s.words), len: s.len} }
+
+// countShared returns the number of IDs that are in both sets.
+func (s *idSet) countShared(other *idSet) (count int) {
+	for i := range min(len(s.words), len(other.words)) {
+		count += bits.OnesCount64(s.words[i] & other.words[i])
+	}
+	return count
+}
+
 // union returns a new set with the IDs of both sets.
 func (s *idSet) union(other *idSet) *idSet {
-	both := &idSet{words: slices.Clone(s.words), len: s.len}
+	both := s.clone()
 	for id := range other.all {
 		both.add(id)
 	}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"gossip/internal/core/gossip"
@@ -9,12 +10,13 @@ import (
 // listings has what the live nodes currently think of each member, in a membership with a full view. The methods that
 // record something do nothing if the receiver is nil.
 type listings struct {
-	byMember map[int]*listing // by ID; a member that no node has ever accused has no listing
+	byMember map[int]*listing // the listing of each member that a node has ever accused, by ID
 	timeline *timeline        // nil without Request.Listings
 
 	nodes  int         // the size of the network
 	down   idSet       // the nodes that have crashed, or have yet to join
-	pauses map[int]int // the number of active pauses of each paused node, by ID
+	paused idSet       // the live nodes that have an active pause
+	pauses map[int]int // the number of active pauses of each node, by ID
 
 	poolDeaths Counts
 
@@ -27,12 +29,20 @@ type listings struct {
 type listing struct {
 	asSuspect, asDead, asLeft idSet
 
-	// withdrawn has the nodes that listed the member as dead until recently. They count toward a pool death, because a
-	// refutation can reach the first nodes before the news of the death has reached the last ones.
-	withdrawn   idSet
-	withdrawnAt time.Duration // when a node last stopped listing the member as dead
+	// withdrawals has the nodes that listed the member as dead until recently. For alarmGap, each counts toward the
+	// next pool death, because a refutation can reach the first nodes before the death has reached the last ones.
+	withdrawals []withdrawal
 
-	isPoolDeath bool // the latest death was believed by the pool, or was real
+	// isPoolDeath says that the pool has believed the latest death, or that it was real. Such a death lasts until no
+	// majority has listed the member as dead for alarmGap.
+	isPoolDeath bool
+	majorityAt  time.Duration // when a majority was last seen to believe the death
+}
+
+// withdrawal says when a node stopped listing a member as dead.
+type withdrawal struct {
+	node int
+	at   time.Duration
 }
 
 func newListings(cfg Config) *listings {
@@ -51,14 +61,15 @@ func newListings(cfg Config) *listings {
 	return l
 }
 
-// isMajority reports whether a number of nodes is more than half of the running nodes other than the member. Paused
+// isMajority reports whether a set of live nodes has more than half of the running nodes other than the member. Paused
 // nodes are left out, because they cannot notice anything.
-func (l *listings) isMajority(count, member int) bool {
-	others := l.nodes - l.down.len - len(l.pauses)
-	if !l.down.has(member) && l.pauses[member] == 0 {
+func (l *listings) isMajority(nodes *idSet, member int) bool {
+	others := l.nodes - l.down.len - l.paused.len
+	if !l.down.has(member) && !l.paused.has(member) {
 		others--
 	}
-	return 2*count > others
+	votes := nodes.len - nodes.countShared(&l.paused)
+	return 2*votes > others
 }
 
 func (l *listings) note(o Opinion) {
@@ -75,36 +86,59 @@ func (l *listings) note(o Opinion) {
 		l.byMember[o.Member] = listed
 	}
 
+	if l.isMajority(&listed.asDead, o.Member) {
+		listed.majorityAt = o.At
+	} else if o.At-listed.majorityAt >= alarmGap {
+		listed.isPoolDeath = false
+	}
+
 	beginsPoolDeath := false
 	if o.State == gossip.Dead {
 		beginsPoolDeath = l.noteDead(o, listed)
-	} else if listed.asDead.remove(o.Node) {
-		listed.withdrawn.add(o.Node)
-		listed.withdrawnAt = o.At
+	} else {
+		listed.withdraw(o)
 	}
 	listed.asSuspect.set(o.Node, o.State == gossip.Suspect)
 	listed.asLeft.set(o.Node, o.State == gossip.Left)
 
 	l.updateWronglyGone(o.At, o.Member)
-	l.timeline.update(o.At, o.Member, listed, beginsPoolDeath || l.isMajority(listed.asDead.len, o.Member))
+	l.timeline.update(o.At, o.Member, listed, beginsPoolDeath || l.isMajority(&listed.asDead, o.Member))
 }
 
 // noteDead notes that a node has come to list a member as dead, and reports whether that begins a pool death.
 func (l *listings) noteDead(o Opinion, listed *listing) bool {
-	if o.At-listed.withdrawnAt >= alarmGap { // the withdrawals belong to an earlier death
-		listed.withdrawn.clear()
-		listed.isPoolDeath = listed.isPoolDeath && l.isMajority(listed.asDead.len, o.Member)
-	}
-	listed.withdrawn.remove(o.Node)
 	listed.asDead.add(o.Node)
-
-	believers := listed.asDead.len + listed.withdrawn.len
-	if listed.isPoolDeath || l.down.has(o.Member) || !l.isMajority(believers, o.Member) {
+	if listed.isPoolDeath || l.down.has(o.Member) {
 		return false
 	}
-	listed.isPoolDeath = true
+
+	isOld := func(w withdrawal) bool { return o.At-w.at >= alarmGap }
+	listed.withdrawals = slices.DeleteFunc(listed.withdrawals, isOld)
+	believers := listed.asDead.clone()
+	for _, w := range listed.withdrawals {
+		believers.add(w.node)
+	}
+	if !l.isMajority(believers, o.Member) {
+		return false
+	}
+
+	listed.beginPoolDeath(o.At)
 	l.poolDeaths[o.Member]++
 	return true
+}
+
+// withdraw notes that a node does not list the member as dead.
+func (l *listing) withdraw(o Opinion) {
+	wasDead := l.asDead.remove(o.Node)
+	if wasDead && !l.isPoolDeath {
+		l.withdrawals = append(l.withdrawals, withdrawal{node: o.Node, at: o.At})
+	}
+}
+
+func (l *listing) beginPoolDeath(at time.Duration) {
+	l.isPoolDeath = true
+	l.majorityAt = at
+	l.withdrawals = nil
 }
 
 // isPoolDeath reports whether the pool has believed the latest death of a member.
@@ -146,14 +180,15 @@ func (l *listings) crashed(at time.Duration, node int) {
 	}
 
 	l.down.add(node)
+	l.paused.remove(node)
 	delete(l.pauses, node)
 	l.updateWronglyGone(at, node)
 
+	isOfNode := func(w withdrawal) bool { return w.node == node }
 	for member, listed := range l.byMember {
-		withdrawnAt := listed.withdrawnAt // a crash is no refutation, so it does not prolong a death
+		listed.asDead.remove(node) // a crash is no withdrawal
+		listed.withdrawals = slices.DeleteFunc(listed.withdrawals, isOfNode)
 		l.note(Opinion{At: at, Node: node, Member: member, State: gossip.Alive})
-		listed.withdrawn.remove(node)
-		listed.withdrawnAt = withdrawnAt
 	}
 }
 
@@ -168,21 +203,18 @@ func (l *listings) started(at time.Duration, node int) {
 
 	// News of the crash may still be spreading. That news is late, but not false, so it must begin no pool death.
 	if listed := l.byMember[node]; listed != nil && listed.asDead.len > 0 {
-		listed.isPoolDeath = true
-		listed.withdrawnAt = at
+		listed.beginPoolDeath(at)
 	}
 }
 
 // addPauses adds change, which is 1 or -1, to the number of active pauses of a live node.
 func (l *listings) addPauses(node, change int) {
-	if l == nil {
+	if l == nil || l.down.has(node) {
 		return
 	}
 
-	l.pauses[node] += change
-	if l.pauses[node] <= 0 || l.down.has(node) {
-		delete(l.pauses, node)
-	}
+	l.pauses[node] = max(0, l.pauses[node]+change)
+	l.paused.set(node, l.pauses[node] > 0)
 }
 
 // endSettling is called after the settle time. It keeps the pool deaths that still last, and counts each once.
@@ -194,9 +226,9 @@ func (l *listings) endSettling() {
 	l.recoveredAt = 0
 	clear(l.poolDeaths)
 	for member, listed := range l.byMember {
-		listed.withdrawn.clear()
-		listed.withdrawnAt = 0
-		listed.isPoolDeath = l.isMajority(listed.asDead.len, member) && !l.down.has(member)
+		listed.withdrawals = nil
+		listed.majorityAt = 0
+		listed.isPoolDeath = l.isMajority(&listed.asDead, member) && !l.down.has(member)
 		if listed.isPoolDeath {
 			l.poolDeaths[member] = 1
 		}
