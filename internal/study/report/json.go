@@ -47,10 +47,11 @@ type pointResult struct {
 	Flaps   []sim.Flap        `json:"flaps,omitempty"` // see Summary.Flaps
 
 	// Deaths and StillDead are the sums over the runs; see sim.Result.
-	Deaths    sim.Deaths  `json:"deaths,omitzero"`
-	StillDead sim.Deaths  `json:"still_dead,omitzero"`
-	Results   []runResult `json:"results,omitempty"` // the individual runs, with --per run
-	Notes     []string    `json:"notes,omitempty"`   // the caveats about this point that not all points have
+	Deaths    sim.Deaths `json:"deaths,omitzero"`
+	StillDead sim.Deaths `json:"still_dead,omitzero"`
+
+	Results []runResult `json:"results,omitempty"` // the individual runs, with --per run
+	Notes   []string    `json:"notes,omitempty"`   // the caveats about this point that not all points have
 
 	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
 

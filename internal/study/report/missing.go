@@ -89,6 +89,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return "a real node that is down or paused cannot report its packets"
 	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
 		return r.whyNoCoverage(p, run)
+	case !isReal && isUnknownToRelease(p, run, m):
+		return "the parts are from a release that did not measure this; run the shards again"
 	case m.Name == "t_recover":
 		return whyNoRecovery(p, run)
 	case run.End == trace.Expired && r.isCutShort(p, m.Name):
@@ -172,6 +174,12 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 	return ""
 }
 
+// isUnknownToRelease reports whether a simulated run comes from a release that did not have a metric of incidents.
+func isUnknownToRelease(p Summary, run experiment.Run, m sim.Metric) bool {
+	predatesIncidents := detectsFailures(*p.Point) && !has(run, "pool_deaths")
+	return predatesIncidents && slices.Contains(incidentMetrics(), m.Name)
+}
+
 // whyNoRecovery returns the reason why a run lacks t_recover.
 func whyNoRecovery(p Summary, run experiment.Run) string {
 	faultsEnd, doFaultsEnd := sim.LastFaultEnd(p.timelineOf(run))
@@ -182,7 +190,7 @@ func whyNoRecovery(p Summary, run experiment.Run) string {
 	case !doFaultsEnd:
 		return "there is no time at which all faults have ended"
 	case p.inUnits(faultsEnd) > end:
-		return "the run ended before the faults; raise --until"
+		return "the run ended before the faults did; raise --until"
 	}
 	return "live members were still listed as dead at the end"
 }
