@@ -197,3 +197,19 @@ func TestRunWaitsForOpenSuspicions(t *testing.T) {
 	}
 	assert.Positive(t, lateDeaths)
 }
+
+// A slow recovery must not look like a split that lasts.
+func TestRunWaitsForASlowRecovery(t *testing.T) {
+	runWith := func(reconnect string) Result {
+		protocol := over(t, "swim", "", "swim_rules=memberlist swim_verify=false swim_rings=0 swim_reconnect="+reconnect)
+		return run(t, withFaults(t, protocol, "full", 2, 1, "partition 1 for 2m"))
+	}
+
+	slow := runWith("6m")
+	requireFigures(t, figures{"still_dead": 0}, slow)
+	assert.Greater(t, valueOf(slow, "t_recover"), float64(maxIdlePeriods))
+
+	never := runWith("0")
+	requireFigures(t, figures{"still_dead": 2}, never)
+	assert.InDelta(t, 120+maxRecoveryPeriods, never.Time, 2)
+}

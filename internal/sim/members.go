@@ -188,7 +188,21 @@ func (s *simulation) membersAreDone() bool {
 		return false
 	}
 	awaitsRepair := !hasSpread && s.willRepair()
-	return !awaitsRepair
+	return !awaitsRepair && !s.mayStillRecover()
+}
+
+// maxRecoveryPeriods is how long a run waits for a pool to take its live members back. A node that has missed a
+// refutation learns of it only in a comparison of member lists. In a pool of 1,000 nodes, these are 180 periods apart.
+const maxRecoveryPeriods = 400
+
+// mayStillRecover reports whether the faults have ended, and some node still lists a live member as gone.
+func (s *simulation) mayStillRecover() bool {
+	protocol := s.cfg.Protocol
+	isOverdue := s.now-s.lastDeliveryOrFault() >= maxRecoveryPeriods*int64(protocol.Period())
+	if isOverdue || !s.members.canRecover || !protocol.Membership().FullView {
+		return false
+	}
+	return s.anyMember(func(i uint32, m gossip.Member) bool { return m.State.Gone() && !s.isAway(i, m.ID) })
 }
 
 // willDetect reports whether some node has an unreachable or suspected member that it has not yet declared dead, but

@@ -18,7 +18,8 @@ func TestWhoNamesOnlyNodesThatStandOut(t *testing.T) {
 	var s Summary
 
 	assert.Empty(t, s.Who(nil))
-	assert.Equal(t, "nodes 1..3, 9", s.Who(sim.Counts{1: 4, 2: 3, 3: 1, 9: 1}))
+	assert.Equal(t, "nodes 1..3, 9", s.Who(sim.Counts{1: 4, 2: 3, 3: 2, 9: 1}))
+	assert.Equal(t, "nodes 1, 2 (and less often 3 others)", s.Who(sim.Counts{1: 13, 2: 10, 3: 3, 4: 2, 9: 1}))
 	assert.Equal(t, "node 7 (and less often 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
 	assert.Equal(t, "20 different nodes", s.Who(scattered))
 
@@ -93,7 +94,7 @@ func TestSentences(t *testing.T) {
 			want: []string{
 				"The pool declared some nodes dead (1 death per run).",
 				"At the end, no live member was listed as dead.",
-				"The faults draw other nodes in each run, so only --runs 1 can name them.",
+				"The faults choose their nodes in each run, so only --runs 1 can name them.",
 			},
 		},
 	} {

@@ -13,7 +13,7 @@ import (
 func (s Summary) Sentences() []string {
 	all := []string{s.PoolSentence(), s.PrivateSentence(), s.StillDeadSentence(), s.RecoverySentence()}
 	if s.idsVary() && s.HasDeaths() {
-		all = append(all, "The faults draw other nodes in each run, so only --runs 1 can name them.")
+		all = append(all, "The faults choose their nodes in each run, so only --runs 1 can name them.")
 	}
 	return slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" })
 }

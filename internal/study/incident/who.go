@@ -56,16 +56,21 @@ func (s Summary) canName(counts sim.Counts) bool {
 	return !s.idsVary() && len(s.list(mainNodes(counts))) <= maxListLength
 }
 
-// mainNodes returns the nodes that have at least a fifth of the largest count, ascending.
-func mainNodes(counts sim.Counts) (ids []int) {
-	largest := slices.Max(slices.Collect(maps.Values(counts)))
-	for id, count := range counts {
-		if 5*count >= largest {
-			ids = append(ids, id)
+// mainNodes returns the nodes whose counts stand out, ascending. It divides the sorted counts where they fall most
+// steeply, provided that they fall to less than half. Otherwise the differences may be chance, and it returns all.
+func mainNodes(counts sim.Counts) []int {
+	sorted := slices.Sorted(maps.Values(counts))
+	least := sorted[0] // the least count of a main node
+	steepest := 2.0
+	for i := 1; i < len(sorted); i++ {
+		if ratio := float64(sorted[i]) / float64(sorted[i-1]); ratio > steepest {
+			least = sorted[i]
+			steepest = ratio
 		}
 	}
-	slices.Sort(ids)
-	return ids
+
+	ids := slices.Sorted(maps.Keys(counts))
+	return slices.DeleteFunc(ids, func(id int) bool { return counts[id] < least })
 }
 
 // list names some nodes, by their names if they have any and the list stays short.

@@ -26,6 +26,7 @@ type Description struct {
 	Files     []Input          `json:"files,omitempty"` // the value of Sweep.Inputs
 
 	NetworkNotes []string `json:"network_notes,omitempty"` // the value of Sweep.NetworkNotes
+	FromPreset   []string `json:"from_preset,omitempty"`   // the names of the settings that a preset has given
 }
 
 // Describe returns what Restore needs.
@@ -40,6 +41,7 @@ func (w *Sweep) Describe() Description {
 		Files:      w.Inputs,
 
 		NetworkNotes: w.NetworkNotes,
+		FromPreset:   s.Preset.applied,
 	}
 }
 
@@ -66,6 +68,7 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 		}
 	}
 
+	s.Preset.applied = stored.FromPreset
 	w, err := s.Sweep()
 	if err != nil {
 		return nil, err
