@@ -22,7 +22,8 @@ import (
 
 const adviseHelp = `
 Recommend a protocol and its settings, so that a message reaches every live node with the given probability
-despite packet loss and crashed nodes. With --membership swim or --fault, recommend settings for failure detection instead.
+despite packet loss and crashed nodes. With --membership swim or --fault, recommend settings for failure detection
+instead.
 
 Formulas predict the minimum degree, fanout or k that each protocol needs, and simulations check the predictions.
 The table has one row with the prediction for each protocol. The row below it has the simulation results: how
@@ -46,9 +47,10 @@ loki. It prints the figures before and after, a block for the configuration file
 simulation. Without a goal, it reports what the preset achieves.
 
 Formulas predict the figures, and simulations check them. A goal is "met" if the simulations show it, and "not refuted"
-if they are too small for that, as for rare false alarms. --pause is about a stall, as in a garbage collection. A node
-whose network fails is declared dead sooner, so the command measures the longest outage too. If no settings meet the
-goals, the command shows the closest ones, and exits with 3.
+if they are too small for that, as for rare false alarms. --pause is about a stall, as in a garbage collection, in which
+not even one node may declare the stalled node dead. A node whose network fails is declared dead sooner, so the command
+also measures the longest stall and the longest outage that most of the pool tolerates. If no settings meet the goals,
+the command shows the closest ones, and exits with 3.
 
 An incident is given as --fault, or in a --scenario of gossip simulate. The command replays it with one change after the
 other, until the pool declares no live member dead (the metric pool_deaths), or none of those in --among. If only a few

@@ -16,12 +16,15 @@ import (
 
 // Check holds the results of the simulations of one combination of settings.
 type Check struct {
-	Nodes     int         `json:"nodes"`              // the simulated nodes; a large network is scaled down
-	Predicted Prediction  `json:"predicted,omitzero"` // the prediction for the simulated number of nodes
-	Crash     CrashCheck  `json:"crash"`
-	Idle      IdleCheck   `json:"idle"`
-	Pause     PauseCheck  `json:"pause"`
-	Outage    OutageCheck `json:"outage,omitzero"` // only for the first and the final settings; see measureOutages
+	Nodes     int        `json:"nodes"`              // the simulated nodes; a large network is scaled down
+	Predicted Prediction `json:"predicted,omitzero"` // the prediction for the simulated number of nodes
+	Crash     CrashCheck `json:"crash"`
+	Idle      IdleCheck  `json:"idle"`
+	Pause     PauseCheck `json:"pause"`
+
+	// Only the first and the final settings have these checks; see measureSilences.
+	Stall  SilenceCheck `json:"stall,omitzero"`
+	Outage SilenceCheck `json:"outage,omitzero"`
 }
 
 // CrashCheck holds the results of the runs in which one node crashes.
@@ -117,8 +120,16 @@ func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (
 			return nil, err
 		}
 	}
-	check.Pause, err = c.longestSurvivedPause(ctx, check.Predicted.PauseMS, t.PauseMS)
+	if !o.IsBrief || n.showsPause() {
+		check.Pause, err = c.longestSurvivedPause(ctx, check.Predicted.PauseMS, t.PauseMS)
+	}
 	return check, err
+}
+
+// showsPause reports whether the text of the advice needs the PauseCheck. Its pause is a cautious one, and must cause
+// no false alarm at all. So the text has it beside the longest stall and outage only if it is a goal.
+func (n *network) showsPause() bool {
+	return n.question.Goals.Pause > 0 || !n.question.measuresSilences()
 }
 
 // showsIdle reports whether the text of the advice needs the simulation without faults.

@@ -11,16 +11,15 @@ import (
 
 // This file has the sentences above the table: what happened, and what to do.
 
-// findings says what happens in the incident with the starting point.
+// findings says what happens in the incident with the starting point, and whether any setting prevents that.
 func (a Advice) findings() []string {
-	if a.Start.Incident == nil {
-		return nil
-	}
-
 	summary := a.Start.Incident.Outcome.summary
 	sentences := []string{summary.PoolSentence()}
-	if summary.PrivateRuns > 0 && len(a.Changes) == 0 { // with changes, the table has these deaths
-		sentences = append(sentences, summary.PrivateSentence())
+	if private := summary.PrivateSentence(); private != "" && len(a.Changes) == 0 {
+		sentences = append(sentences, private) // with changes, only the table has room for these deaths
+	}
+	if a.hasNoRemedy {
+		sentences = append(sentences, "No setting prevents the pool deaths"+a.triedText()+".")
 	}
 	if a.StaysSplit {
 		sentences = append(sentences, "The pool stays split after the faults.")
@@ -30,7 +29,6 @@ func (a Advice) findings() []string {
 
 // conclusion says what to do.
 func (a Advice) conclusion() []string {
-	hasChanges := len(a.Changes) > 0
 	switch {
 	case a.hasNoRemedy:
 		return a.withoutRemedy()
@@ -38,11 +36,9 @@ func (a Advice) conclusion() []string {
 		return a.withRemedy()
 	case !a.hasGoals():
 		return []string{"For a recommendation, set a goal with --detect, --false-alarms or --pause."}
-	case a.Recommended != nil && hasChanges:
-		return []string{"Recommended: change " + a.changesText() + "."}
 	case a.Recommended != nil:
-		return []string{"Recommended: change nothing."}
-	case hasChanges:
+		return []string{"Recommended: change " + a.changesText() + "."}
+	case len(a.Changes) > 0:
 		return []string{"No settings meet the goals. To come closest, change " + a.changesText() + "."}
 	}
 	return []string{"No settings meet the goals, or come closer than these."}
@@ -51,21 +47,18 @@ func (a Advice) conclusion() []string {
 // withRemedy is the conclusion for an incident in which the recommended settings leave no pool death.
 func (a Advice) withRemedy() (sentences []string) {
 	summary := a.Recommended.Incident.Outcome.summary
+	areOpinionsUsual := 2*summary.PrivateRuns > summary.Runs
+	change := "Recommended: change " + a.changesText() + "."
+
 	switch {
-	case len(a.Changes) > 0:
-		sentences = append(sentences, "Recommended: change "+a.changesText()+".")
-	case summary.PrivateRuns == 0:
-		sentences = append(sentences, "Recommended: change nothing.")
+	case len(a.Repair) > 0 && len(a.Changes) == 0:
+		sentences = []string{"Recommended: repair " + a.who(a.Repair) + ".", "No setting needs to change."}
+	case len(a.Repair) > 0 && areOpinionsUsual:
+		sentences = []string{change, "Also repair " + a.who(a.Repair) + ", which will still list others as dead."}
 	default:
-		sentences = append(sentences, "No setting needs to change.")
+		sentences = []string{change}
 	}
 
-	areOpinionsUsual := 2*summary.PrivateRuns > summary.Runs
-	if len(a.Repair) > 0 && len(a.Changes) == 0 {
-		sentences = append(sentences, "Repair "+a.who(a.Repair)+".")
-	} else if len(a.Repair) > 0 && areOpinionsUsual {
-		sentences = append(sentences, "Also repair "+a.who(a.Repair)+", which will still list others as dead.")
-	}
 	if a.Among != "" {
 		sentences = append(sentences, "This protects only the members of --among, and longer faults were not tried.")
 	}
@@ -77,16 +70,16 @@ func (a Advice) doubts() []string {
 	const (
 		enoughRuns   = 20
 		enoughDeaths = 3 // if fewer runs had a pool death, a useless change passes with a probability above 5%
-		howToAdd     = " (set runs in a --scenario)."
+		nextStep     = "; to confirm it, raise --runs in the command below."
 	)
 	before := a.Start.Incident.Outcome.summary
 	runs := a.Recommended.Incident.Runs
 
 	switch {
 	case before.PoolRuns > 0 && before.PoolRuns < enoughDeaths:
-		return []string{fmt.Sprintf("For such rare deaths, %d runs are too few to be sure", runs) + howToAdd}
+		return []string{fmt.Sprintf("This rests on %d runs, too few for such rare deaths", runs) + nextStep}
 	case runs < enoughRuns:
-		return []string{fmt.Sprintf("This rests on only %d runs", runs) + howToAdd}
+		return []string{fmt.Sprintf("This rests on only %d runs", runs) + nextStep}
 	}
 	return nil
 }
@@ -94,14 +87,10 @@ func (a Advice) doubts() []string {
 // withoutRemedy is the conclusion for an incident in which all settings leave pool deaths.
 func (a Advice) withoutRemedy() (sentences []string) {
 	if len(a.Changes) > 0 {
-		sentences = append(sentences, "Change "+a.changesText()+".")
+		sentences = []string{"Recommended: change " + a.changesText() + ".", "Also " + a.repairText() + "."}
+	} else {
+		sentences = []string{"Recommended: " + a.repairText() + "."}
 	}
-	sentences = append(sentences, "No setting prevents the pool deaths"+a.triedText()+".")
-
-	if len(a.Repair) == 0 {
-		return append(sentences, "No single node is to blame, so remove the cause of the faults.")
-	}
-	sentences = append(sentences, "Repair or remove "+a.who(a.Repair)+".")
 
 	const maxSelectionLength = 40
 	if others := selection(a.Protectable); len(others) > maxSelectionLength {
@@ -110,6 +99,17 @@ func (a Advice) withoutRemedy() (sentences []string) {
 		sentences = append(sentences, "To protect only the others, add --among "+others+".")
 	}
 	return sentences
+}
+
+// repairText says what to do about pool deaths that no setting prevents.
+func (a Advice) repairText() string {
+	switch {
+	case len(a.Repair) == 0:
+		return "remove the cause of the faults, because no node stands out"
+	case len(a.Repair) > 1 && a.isMutual:
+		return "repair " + a.who(a.Repair) + " or their connection to the others"
+	}
+	return "repair or remove " + a.who(a.Repair)
 }
 
 // triedText names the settings that the search has raised in vain, in parentheses. It returns "" if there are none.
@@ -130,8 +130,12 @@ func (a Advice) triedText() string {
 	return " (tried: " + text.And(slices.Compact(names)) + ")"
 }
 
-// changesText lists the changes, as in "suspicion_mult from 4 to 8".
+// changesText lists the changes, as in "suspicion_mult from 4 to 8". It returns "nothing" if there are none.
 func (a Advice) changesText() string {
+	if len(a.Changes) == 0 {
+		return "nothing"
+	}
+
 	var phrases []string
 	for _, c := range a.Changes {
 		phrases = append(phrases, fmt.Sprintf("%s from %s to %s", a.net.system.nameOf(c), c.Old, c.New))

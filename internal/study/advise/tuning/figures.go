@@ -68,16 +68,21 @@ func (a Advice) incidentFigures() (all []figure) {
 func (a Advice) generalFigures() (all []figure) {
 	goals, verdicts := a.Goals, a.final().Verdicts
 	hasIncident := len(a.Faults) > 0
+	hasFigures := a.Start.Check != nil || a.net.unmodeled == nil
+	hasSilences := a.Start.hasSilences() || a.final().hasSilences()
 
-	if a.Start.Check != nil || a.net.unmodeled == nil {
+	if hasFigures {
 		goal := goalText(timeText(goals.DetectMS), verdicts.Detect)
 		all = append(all, figure{name: "time to detect a crash", cell: a.detectText, goal: goal})
-
-		goal = goalText(timeText(goals.PauseMS), verdicts.Pause)
-		all = append(all, figure{name: "longest stall without a false alarm", cell: a.stallText, goal: goal})
 	}
-	if a.Start.hasOutage() || a.final().hasOutage() {
-		all = append(all, figure{name: "longest outage without a pool death", cell: a.outageText})
+	if hasSilences {
+		all = append(all,
+			silenceFigure("stall", func(c *Check) SilenceCheck { return c.Stall }),
+			silenceFigure("outage", func(c *Check) SilenceCheck { return c.Outage }))
+	}
+	if hasFigures && (a.net.showsPause() || !hasSilences) {
+		goal := goalText(timeText(goals.PauseMS), verdicts.Pause)
+		all = append(all, figure{name: "safe stall, with no false alarm", cell: a.pauseText, goal: goal})
 	}
 	if !hasIncident || goals.FalseAlarms > 0 {
 		goal := goalText(rateText(goals.FalseAlarms), verdicts.FalseAlarms)
@@ -119,7 +124,7 @@ func (a Advice) detectText(r Result) string {
 	return timeText(r.Check.Crash.MeanMS)
 }
 
-func (a Advice) stallText(r Result) string {
+func (a Advice) pauseText(r Result) string {
 	switch {
 	case !a.isSimulated(r):
 		return a.predicted(timeText(r.Predicted.PauseMS))
@@ -129,16 +134,18 @@ func (a Advice) stallText(r Result) string {
 	return timeText(r.Check.Pause.PauseMS)
 }
 
-func (r Result) hasOutage() bool { return r.Check != nil && r.Check.Outage.Runs > 0 }
-
-func (a Advice) outageText(r Result) string {
-	switch {
-	case !r.hasOutage():
-		return "-"
-	case r.Check.Outage.OutageMS == 0:
-		return "none"
+// silenceFigure returns the row with the longest stall or outage.
+func silenceFigure(kind string, checkOf func(*Check) SilenceCheck) figure {
+	cell := func(r Result) string {
+		switch {
+		case !r.hasSilences():
+			return "-"
+		case checkOf(r.Check).LongestMS == 0:
+			return "none"
+		}
+		return timeText(checkOf(r.Check).LongestMS)
 	}
-	return timeText(r.Check.Outage.OutageMS)
+	return figure{name: "longest " + kind + " without a pool death", cell: cell}
 }
 
 // alarmsText returns the simulated rate if there were false alarms. Otherwise the formula says more than the runs.

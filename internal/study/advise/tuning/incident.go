@@ -48,7 +48,10 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess assesso
 	if err := a.setClosest(ctx, r, base, assess); err != nil {
 		return err
 	}
-	a.Repair = r.culprits(a.final().Incident.Outcome, deadForPool)
+
+	outcome := a.final().Incident.Outcome
+	a.Repair = r.culprits(outcome, deadForPool)
+	a.isMutual = slices.Equal(a.Repair, r.culprits(outcome, believers))
 	return a.findProtectable(ctx, *r, remedies)
 }
 

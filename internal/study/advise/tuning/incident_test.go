@@ -15,6 +15,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/incident"
 	"gossip/internal/study/scenario"
 )
 
@@ -28,6 +29,7 @@ func advised(t *testing.T, q Question) (Advice, string) {
 	require.NoError(t, a.WriteText(text.Page{Writer: &out}))
 	assert.LessOrEqual(t, strings.Count(out.String(), "\n"), 24, out.String())
 	assert.NotRegexp(t, `.{81}`, out.String())
+	assert.NotRegexp(t, `.Recommended:`, out.String(), "the recommendation begins its own line")
 	return a, strings.Join(strings.Fields(out.String()), " ")
 }
 
@@ -54,6 +56,8 @@ func TestStallsGetTheLeastSettingThatOutlastsThem(t *testing.T) {
 	assert.NotContains(t, out, "/h")
 	assert.Equal(t, 1, strings.Count(out, "gossip simulate"))
 	assert.Zero(t, a.Start.Check.Idle.Runs, "the text has no figure of an idle network")
+	assert.Zero(t, a.Start.Check.Pause.Runs, "the text has no figure of false alarms")
+	assert.Equal(t, 12_000.0, a.Recommended.Check.Stall.LongestMS)
 }
 
 func TestALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
@@ -64,7 +68,7 @@ func TestALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
 		assert.ErrorContains(t, a.Err(), "found no settings that prevent all pool deaths")
 		assert.Contains(t, problem.HintOf(a.Err()), "detection times above 60s were not tried")
 		assert.Nil(t, a.Recommended)
-		assert.Contains(t, out, "Repair or remove node 5. To protect only the others, add --among 1..4.")
+		assert.Contains(t, out, "Recommended: repair or remove node 5. To protect only the others, add --among 1..4.")
 
 		verdict, _, _ := strings.Cut(out, "gossip simulate")
 		verdicts = append(verdicts, verdict)
@@ -79,7 +83,38 @@ func TestPrivateOpinionsNeedNoSetting(t *testing.T) {
 	assert.Empty(t, a.Changes)
 	assert.Equal(t, []int{5}, a.Repair)
 	assert.Contains(t, out, "Only node 5 believed")
-	assert.Contains(t, out, "No setting needs to change. Repair node 5.")
+	assert.Contains(t, out, "Recommended: repair node 5. No setting needs to change.")
+}
+
+func TestStalledNodesAreNotBlamedOnTheirConnection(t *testing.T) {
+	t.Parallel()
+	_, out := advised(t, Question{Nodes: 5, Faults: []string{"pause 1,2 for 2m"}})
+	assert.Contains(t, out, "Recommended: repair or remove nodes 1, 2.")
+}
+
+func TestBriefDeathsAreReportedAndBlameNobody(t *testing.T) {
+	t.Parallel()
+	run := experiment.Run{Result: sim.Result{Deaths: sim.Deaths{Brief: sim.Counts{3: 1}}}}
+	outcome := Outcome{runs: slices.Repeat([]experiment.Run{run}, 20)}
+	outcome.summary = incident.Summarize(outcome.runs, incident.Context{})
+	result := Result{Incident: &IncidentCheck{Simulation: Simulation{Runs: 20}, Outcome: outcome}}
+
+	r := replayer{net: &network{nodes: 10}}
+	a := Advice{Start: result, Recommended: &result, Repair: r.culprits(outcome, believers)}
+	assert.Contains(t, a.findings(), "A minority briefly believed that node 3 had died (1 death per run).")
+	assert.Equal(t, []string{"Recommended: change nothing."}, a.conclusion())
+}
+
+func TestTheLongestStallAndOutageHaveOneCriterion(t *testing.T) {
+	t.Parallel()
+	const pair = "longest stall without a pool death 25s longest outage without a pool death 17s"
+	q := Question{Nodes: 7, Preset: preset(t, "loki")}
+	_, out := advised(t, q)
+	assert.Contains(t, out, pair+" false alarms/node/h")
+
+	q.Goals.Pause = 4 * time.Second
+	_, out = advised(t, q)
+	assert.Contains(t, out, pair+" safe stall, with no false alarm 4.9s 4s: met")
 }
 
 func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
@@ -98,7 +133,10 @@ func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
 func TestASplitOfLokiGetsRejoinInterval(t *testing.T) {
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 7, Preset: preset(t, "loki"), Faults: []string{"cut 1..3 <-> rest for 7m"}})
-	assert.Contains(t, out, "The pool stays split after the faults. Change rejoin_interval from 0s to 30s.")
+	assert.Contains(t, out, "The pool stays split after the faults. Recommended: change rejoin_interval from 0s to 30s.")
+	assert.Contains(t, out, "Also repair nodes 1..3 or their connection to the others.")
+	assert.Contains(t, out, "longest stall without a pool death 25s 25s longest outage without a pool death 17s 17s")
+	assert.NotContains(t, out, "false alarm")
 	assert.Contains(t, out, "(tried: gossip_nodes and retransmit_factor)")
 	assert.Equal(t, "memberlist:\n  rejoin_interval: 30s\n", a.LokiConfig)
 	assert.Empty(t, a.ConsulConfig)
@@ -146,8 +184,8 @@ func TestAdviceSaysIfItsRunsAreTooFew(t *testing.T) {
 		return strings.Join(a.doubts(), " ")
 	}
 	assert.Empty(t, doubts(40, 3))
-	assert.Contains(t, doubts(40, 2), "40 runs are too few")
-	assert.Contains(t, doubts(6, 6), "only 6 runs")
+	assert.Contains(t, doubts(40, 2), "40 runs, too few")
+	assert.Contains(t, doubts(6, 6), "only 6 runs; to confirm it, raise --runs")
 }
 
 func TestAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
@@ -155,7 +193,7 @@ func TestAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
 	a, out := advised(t, Question{Nodes: 10, Goals: Goals{Pause: 30 * time.Second}})
 	check := a.Recommended.Check
 	assert.Equal(t, Met, a.Recommended.Verdicts.Pause)
-	assert.InDelta(t, 22_000, check.Outage.OutageMS, 1000) // the suspicion timeout is 28s, and a period 7s
+	assert.InDelta(t, 22_000, check.Outage.LongestMS, 1000) // the suspicion timeout is 28s, and a period 7s
 	assert.Contains(t, out, "A stall is not a network outage. These settings hold for outages of up to 2")
 }
 

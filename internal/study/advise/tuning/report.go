@@ -3,7 +3,6 @@ package tuning
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -13,7 +12,10 @@ import (
 func (a Advice) WriteText(page text.Page) error {
 	page.Printf("%s, preset %s, round trips of up to %s, %s%% loss\n",
 		text.Count(a.Nodes, "node"), a.Preset, timeText(a.RoundTripMS), text.Number(100*a.Loss))
-	writeParagraph(page, slices.Concat(a.findings(), a.conclusion())...)
+	if a.Start.Incident != nil {
+		writeParagraph(page, a.findings()...)
+	}
+	writeParagraph(page, a.conclusion()...)
 
 	page.Printf("\n")
 	a.table().Write(page)
@@ -21,11 +23,8 @@ func (a Advice) WriteText(page text.Page) error {
 		writeParagraph(page, caveat)
 	}
 
-	if config := cmp.Or(a.ConsulConfig, a.LokiConfig); config != "" {
-		page.Printf("\n%s", config)
-	}
-	if what, s := a.replay(); what != "" {
-		page.Printf("\n# To replay %s:\n%s\n", what, text.FoldCommand(text.Printable(a.withOwnNames(s.Command))))
+	if toCopy := cmp.Or(a.ConsulConfig, a.LokiConfig) + a.replayText(); toCopy != "" {
+		page.Printf("\n%s", toCopy)
 	}
 	if a.theory {
 		page.Printf("\n%s", formulas)
@@ -41,10 +40,10 @@ func writeParagraph(page text.Page, sentences ...string) {
 // caveats says what the figures do and do not show.
 func (a Advice) caveats() (sentences []string) {
 	r := a.final()
-	if r.hasOutage() && r.Check.Outage.OutageMS > 0 {
+	if r.hasSilences() && r.Check.Outage.LongestMS > 0 {
 		sentences = append(sentences, "A stall is not a network outage. These settings hold for outages of up to "+
-			timeText(r.Check.Outage.OutageMS)+".")
-	} else if a.Goals.PauseMS > 0 || r.hasOutage() {
+			timeText(r.Check.Outage.LongestMS)+".")
+	} else if a.Goals.PauseMS > 0 || r.hasSilences() {
 		sentences = append(sentences, "A stall is not a network outage, which gets a node declared dead sooner.")
 	}
 
@@ -76,6 +75,17 @@ func (a Advice) showsPredictions() bool {
 	var table strings.Builder
 	a.table().Write(&table)
 	return strings.Contains(table.String(), predictionMark)
+}
+
+// replayText returns the command of replay below a comment, or "" if there is none.
+func (a Advice) replayText() string {
+	what, s := a.replay()
+	if what == "" {
+		return ""
+	}
+
+	command := text.Printable(a.withOwnNames(s.Command))
+	return "# To replay " + what + ":\n" + text.FoldCommand(command) + "\n"
 }
 
 // replay returns the simulation of the final settings that matters most for the question, and says what it simulates.

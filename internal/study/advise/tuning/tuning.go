@@ -55,6 +55,7 @@ type Advice struct {
 	net           *network
 	theory        bool    // see Options.Theory
 	hasNoRemedy   bool    // no settings prevent the pool deaths of the incident
+	isMutual      bool    // the nodes of Repair, which the pool declares dead, list the others as dead too
 	detectLimitMS float64 // the longest detection time that the search for a remedy allowed
 }
 
@@ -100,8 +101,10 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 			return a, err
 		}
 	}
-	if err := a.measureOutages(ctx, o); err != nil {
-		return a, err
+	if q.measuresSilences() {
+		if err := a.measureSilences(ctx, o); err != nil {
+			return a, err
+		}
 	}
 
 	if n.unmodeled != nil {
