@@ -197,6 +197,14 @@ func TestAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
 	assert.Contains(t, out, "A stall is not a network outage. These settings hold for outages of up to 2")
 }
 
+func TestTheWarningAboutRefutationsHasTheNameOfTheSystem(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{"consul-lan": "(retransmit_mult)", "loki": "(retransmit_factor)"} {
+		a := Advice{net: &network{system: systemOf(name)}}
+		assert.Contains(t, a.refutationWarning(), want)
+	}
+}
+
 func TestSettingsWithoutFormulasGetNoPredictions(t *testing.T) {
 	t.Parallel()
 	q := Question{Nodes: 4, Params: paramsOf("swim_health=false"), Faults: []string{"pause 1 for 1s"}}

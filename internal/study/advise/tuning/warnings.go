@@ -60,10 +60,8 @@ func (a Advice) warnings() []string {
 }
 
 func (a Advice) refutationWarning() string {
-	setting := fullName("retransmit")
-	if a.net.system.isYAML {
-		setting = "retransmit_factor"
-	}
+	change := Settings{Retransmit: 1}.changesFrom(Settings{})[0] // only its names matter
+	setting := a.net.system.nameOf(change)
 	return "Refutations often fail to reach all nodes in time, so any pause that causes a suspicion risks a false " +
 		"alarm. More retransmissions (" + setting + ") reduce that risk."
 }
