@@ -200,16 +200,20 @@ func TestRunWaitsForOpenSuspicions(t *testing.T) {
 
 // A slow recovery must not look like a split that lasts.
 func TestRunWaitsForASlowRecovery(t *testing.T) {
-	runWith := func(reconnect string) Result {
+	runWith := func(reconnect string, seed uint64) Result {
 		protocol := over(t, "swim", "", "swim_rules=memberlist swim_verify=false swim_rings=0 swim_reconnect="+reconnect)
-		return run(t, withFaults(t, protocol, "full", 2, 1, "partition 1 for 2m"))
+		return run(t, withFaults(t, protocol, "full", 2, seed, "partition 1 for 2m"))
 	}
 
-	slow := runWith("6m")
-	requireFigures(t, figures{"still_dead": 0}, slow)
-	assert.Greater(t, valueOf(slow, "t_recover"), float64(maxIdlePeriods))
+	longest := 0.0
+	for seed := range uint64(10) { // the timers of the reconnects have random phases
+		slow := runWith("6m", seed)
+		requireFigures(t, figures{"still_dead": 0}, slow)
+		longest = max(longest, valueOf(slow, "t_recover"))
+	}
+	assert.Greater(t, longest, float64(maxIdlePeriods))
 
-	never := runWith("0")
+	never := runWith("0", 1)
 	requireFigures(t, figures{"still_dead": 2}, never)
 	assert.InDelta(t, 120+maxRecoveryPeriods, never.Time, 2)
 }

@@ -16,7 +16,7 @@ func (a Advice) findings() []string {
 	summary := a.Start.Incident.Outcome.summary
 	sentences := []string{summary.PoolSentence()}
 	if private := summary.PrivateSentence(); private != "" && len(a.Changes) == 0 {
-		sentences = append(sentences, private) // with changes, only the table has room for these deaths
+		sentences = append(sentences, private) // with changes, only the table shows these deaths
 	}
 	if a.hasNoRemedy {
 		sentences = append(sentences, "No setting prevents the pool deaths"+a.triedText()+".")
@@ -48,13 +48,13 @@ func (a Advice) conclusion() []string {
 func (a Advice) withRemedy() (sentences []string) {
 	summary := a.Recommended.Incident.Outcome.summary
 	areOpinionsUsual := 2*summary.PrivateRuns > summary.Runs
-	change := "Recommended: change " + a.changesText() + "."
+	change := a.changeSentence()
 
 	switch {
 	case len(a.Repair) > 0 && len(a.Changes) == 0:
 		sentences = []string{"Recommended: repair " + a.who(a.Repair) + ".", "No setting needs to change."}
 	case len(a.Repair) > 0 && areOpinionsUsual:
-		sentences = []string{change, "Also repair " + a.who(a.Repair) + ", which will still list others as dead."}
+		sentences = []string{change, "Also repair " + a.who(a.Repair) + " to end the private deaths."}
 	default:
 		sentences = []string{change}
 	}
@@ -63,6 +63,15 @@ func (a Advice) withRemedy() (sentences []string) {
 		sentences = append(sentences, "This protects only the members of --among, and longer faults were not tried.")
 	}
 	return append(sentences, a.doubts()...)
+}
+
+// changeSentence recommends the changes for an incident. It says if they heal a lasting split.
+func (a Advice) changeSentence() string {
+	sentence := "Recommended: change " + a.changesText()
+	if a.StaysSplit && a.final().Incident.Outcome.StillDead == 0 {
+		sentence += ", which heals the split"
+	}
+	return sentence + "."
 }
 
 // doubts returns a sentence if the runs are too few to rely on the recommendation.
@@ -87,7 +96,7 @@ func (a Advice) doubts() []string {
 // withoutRemedy is the conclusion for an incident in which all settings leave pool deaths.
 func (a Advice) withoutRemedy() (sentences []string) {
 	if len(a.Changes) > 0 {
-		sentences = []string{"Recommended: change " + a.changesText() + ".", "Also " + a.repairText() + "."}
+		sentences = []string{a.changeSentence(), "Also " + a.repairText() + "."}
 	} else {
 		sentences = []string{"Recommended: " + a.repairText() + "."}
 	}

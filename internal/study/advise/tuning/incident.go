@@ -33,7 +33,7 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess assesso
 		return a.setClosest(ctx, r, base, assess)
 	}
 
-	remedies := r.net.remedies(base, a.Goals, r.silence)
+	remedies := r.net.remedies(base, a.Goals, r.silences)
 	a.Recommended, err = a.firstRemedy(ctx, r, remedies, assess)
 	if err != nil {
 		return err

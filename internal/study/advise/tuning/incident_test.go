@@ -47,17 +47,17 @@ func TestAnIdleFaultOfAnIncidentGetsANote(t *testing.T) {
 	assert.Contains(t, out, "The pool declared no live member dead. Recommended: change nothing.")
 }
 
-func TestStallsGetTheLeastSettingThatOutlastsThem(t *testing.T) {
+func TestStallsGetTheLeastSettingThatOutlastsThemWithAMargin(t *testing.T) {
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 10, Faults: []string{"pause 7 for 12s"}})
 	require.NoError(t, a.Err())
-	assert.Contains(t, out, "change probe_interval from 1s to 2.5s.") // a probe and a suspicion then take 12.5s
+	assert.Contains(t, out, "change probe_interval from 1s to 3s.") // with 2.5s, a stall of 12.5s would be the limit
 	assert.Zero(t, a.Recommended.Incident.Outcome.PoolDeaths)
 	assert.NotContains(t, out, "/h")
 	assert.Equal(t, 1, strings.Count(out, "gossip simulate"))
 	assert.Zero(t, a.Start.Check.Idle.Runs, "the text has no figure of an idle network")
 	assert.Zero(t, a.Start.Check.Pause.Runs, "the text has no figure of false alarms")
-	assert.Equal(t, 12_000.0, a.Recommended.Check.Stall.LongestMS)
+	assert.Equal(t, 15_000.0, a.Recommended.Check.Stall.LongestMS)
 }
 
 func TestALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
@@ -133,7 +133,7 @@ func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
 func TestASplitOfLokiGetsRejoinInterval(t *testing.T) {
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 7, Preset: preset(t, "loki"), Faults: []string{"cut 1..3 <-> rest for 7m"}})
-	assert.Contains(t, out, "The pool stays split after the faults. Recommended: change rejoin_interval from 0s to 30s.")
+	assert.Contains(t, out, "The pool stays split after the faults. Recommended: change rejoin_interval from 0s to 30s, which heals the split.")
 	assert.Contains(t, out, "Also repair nodes 1..3 or their connection to the others.")
 	assert.Contains(t, out, "longest stall without a pool death 25s 25s longest outage without a pool death 17s 17s")
 	assert.NotContains(t, out, "false alarm")
@@ -165,7 +165,7 @@ func TestRemediesKeepConfirmationsAndABearableDetectionTime(t *testing.T) {
 	t.Parallel()
 	n := networkOf(t, Question{Nodes: 11})
 	longest := func(goals Targets) (ms float64) {
-		for _, s := range n.remedies(n.start, goals, 5*time.Minute) {
+		for _, s := range n.remedies(n.start, goals, []time.Duration{5 * time.Minute}) {
 			assert.LessOrEqual(t, s.Suspicion, 11)
 			ms = max(ms, n.model(s, n.nodes).predict().DetectMS)
 		}
@@ -194,7 +194,7 @@ func TestAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
 	check := a.Recommended.Check
 	assert.Equal(t, Met, a.Recommended.Verdicts.Pause)
 	assert.InDelta(t, 22_000, check.Outage.LongestMS, 1000) // the suspicion timeout is 28s, and a period 7s
-	assert.Contains(t, out, "A stall is not a network outage. These settings hold for outages of up to 2")
+	assert.Contains(t, out, "A stall is not a network outage. Outages above 2")
 }
 
 func TestTheWarningAboutRefutationsHasTheNameOfTheSystem(t *testing.T) {
@@ -232,4 +232,12 @@ func TestAProtocolThatEndsItsRunsIsLeftOut(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"--settle", "5s", "--fault", "pause 1"}, q.incidentWords())
 	assert.Len(t, notes, 1)
+}
+
+func TestAPauseInASmallPoolGetsABearableDetectionTime(t *testing.T) {
+	t.Parallel()
+	a, err := Run(t.Context(), Question{Nodes: 8, Goals: Goals{Pause: 20 * time.Second}}, Options{Theory: true})
+	require.NoError(t, err)
+	assert.Equal(t, 5*time.Second, a.Recommended.Settings.Interval) // the interval alone would have to be 25s
+	assert.Equal(t, 5, a.Recommended.Settings.Retransmit)
 }

@@ -9,26 +9,32 @@ import (
 	"gossip/internal/base/text"
 )
 
+// bearableFactor is the largest factor by which advice raises the detection time without need.
+const bearableFactor = 3
+
 // detectLimitMS returns the longest predicted detection time that a remedy may have. Without a limit, the search would
 // outlast any cut with settings under which a crash goes unnoticed for many minutes.
 func (n *network) detectLimitMS(base Settings, goals Targets) float64 {
-	const (
-		alwaysBearable = time.Minute
-		bearableFactor = 3
-	)
+	const alwaysBearable = time.Minute
 	baseMS := n.model(base, n.nodes).predict().DetectMS
 	return cmp.Or(goals.DetectMS, max(text.Milliseconds(alwaysBearable), bearableFactor*baseMS))
 }
 
 // remedies returns the settings to try against an incident. The first is base, which meets the goals. The others are
-// predicted to meet the goals too, and are sorted with the least change first. silence is the longest time for which
-// the incident makes nodes unreachable.
-func (n *network) remedies(base Settings, goals Targets, silence time.Duration) []Settings {
+// predicted to meet the goals too, and are sorted with the least change first. silences are the times for which the
+// incident makes nodes unreachable.
+func (n *network) remedies(base Settings, goals Targets, silences []time.Duration) []Settings {
 	goals.DetectMS = n.detectLimitMS(base, goals)
 
+	candidates := n.multiples(base)
+	for _, silence := range silences {
+		candidates = append(candidates, n.outlasting(base, silence)...)
+	}
+
 	all := []Settings{base}
-	for _, s := range slices.Concat(n.multiples(base), n.outlasting(base, silence)) {
-		if n.canReplace(base, s) && !slices.Contains(all, s) && goals.areMetBy(n.model(s, n.nodes).predict()) {
+	for _, s := range candidates {
+		isUsable := n.canReplace(base, s) && !n.isMarginal(base, s, silences)
+		if isUsable && !slices.Contains(all, s) && goals.areMetBy(n.model(s, n.nodes).predict()) {
 			all = append(all, s)
 		}
 	}
@@ -53,6 +59,25 @@ func (n *network) canReplace(base, s Settings) bool {
 	return n.fits(s) && n.system.canChange(base, s) && !losesConfirmations
 }
 
+// leastMargin is the least factor by which a remedy outlasts a silence.
+const leastMargin = 1.1
+
+// longestSilence returns the predicted time for which a node can be silent without a pool death.
+func (n *network) longestSilence(s Settings) time.Duration {
+	const missedRefutations = 0 // a few nodes that miss a refutation cause no pool death
+	return n.model(s, n.nodes).longestPause(missedRefutations)
+}
+
+// isMarginal reports whether a change of base makes a node survive about as long as one of the silences lasts. Such a
+// change can pass all runs of a replay, and still fail in one of a hundred incidents.
+func (n *network) isMarginal(base, s Settings, silences []time.Duration) bool {
+	changesTimeout := s.Suspicion != base.Suspicion || s.Interval != base.Interval
+	return changesTimeout && slices.ContainsFunc(silences, func(silence time.Duration) bool {
+		margin := n.longestSilence(s).Seconds() / silence.Seconds()
+		return margin > 1/leastMargin && margin < leastMargin
+	})
+}
+
 // outlasting returns the least changes of base with which a node is predicted to refute a suspicion in time after a
 // silence, with growing margins.
 func (n *network) outlasting(base Settings, silence time.Duration) (all []Settings) {
@@ -60,11 +85,9 @@ func (n *network) outlasting(base Settings, silence time.Duration) (all []Settin
 	settings := vary(n.withIntervals(base), func(s *Settings) *int { return &s.Suspicion }, multipliers)
 	n.sortByRank(settings)
 
-	for _, margin := range []float64{1, 1.1, 1.25, 1.5, 2} {
+	for _, margin := range []float64{leastMargin, 1.25, 1.5, 2} {
 		outlasts := func(s Settings) bool {
-			const missedRefutations = 0 // a few nodes that miss a refutation cause no pool death
-			longest := n.model(s, n.nodes).longestPause(missedRefutations)
-			return n.canReplace(base, s) && longest.Seconds() >= margin*silence.Seconds()
+			return n.canReplace(base, s) && n.longestSilence(s).Seconds() >= margin*silence.Seconds()
 		}
 		if i := slices.IndexFunc(settings, outlasts); i >= 0 {
 			all = append(all, settings[i])

@@ -3,6 +3,7 @@ package tuning
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -65,10 +66,10 @@ type replayer struct {
 	runs     int
 	notes    []string // the notes on the faults that touch nothing in the first run
 
-	members   []int         // the members to protect, in the first run
-	length    time.Duration // the length of the incident
-	silence   time.Duration // the longest time for which a fault that ends makes some nodes unreachable
-	faultsEnd bool          // all faults end within length, so the pool can recover
+	members   []int           // the members to protect, in the first run
+	length    time.Duration   // the length of the incident
+	silences  []time.Duration // the different times for which faults that end make some nodes unreachable
+	faultsEnd bool            // all faults end within length, so the pool can recover
 }
 
 // newReplayer checks the incident, and makes one run to see how many runs the budget allows.
@@ -109,7 +110,7 @@ func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Opti
 	return r, nil
 }
 
-// addFaults extends length, silence and faultsEnd to the faults of a run. It fails if a fault begins too late.
+// addFaults extends length, silences and faultsEnd to the faults of a run. It fails if a fault begins too late.
 func (r *replayer) addFaults(cfg sim.Config) error {
 	const endless = -1 // the Until of a span without an end
 	var lastEnd time.Duration
@@ -126,8 +127,8 @@ func (r *replayer) addFaults(cfg sim.Config) error {
 		silencesNodes := span.Kind == fault.Pause || span.Kind == fault.Cut || span.Kind == fault.Split
 		if span.Until == endless {
 			span.Until = span.At + endlessFaultTime
-		} else if silencesNodes {
-			r.silence = max(r.silence, span.Until-span.At)
+		} else if silencesNodes && !slices.Contains(r.silences, span.Until-span.At) {
+			r.silences = append(r.silences, span.Until-span.At)
 		}
 		lastEnd = max(lastEnd, span.Until)
 	}

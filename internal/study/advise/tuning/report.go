@@ -41,8 +41,8 @@ func writeParagraph(page text.Page, sentences ...string) {
 func (a Advice) caveats() (sentences []string) {
 	r := a.final()
 	if r.hasSilences() && r.Check.Outage.LongestMS > 0 {
-		sentences = append(sentences, "A stall is not a network outage. These settings hold for outages of up to "+
-			timeText(r.Check.Outage.LongestMS)+".")
+		sentences = append(sentences, "A stall is not a network outage. Outages above "+
+			timeText(r.Check.Outage.LongestMS)+" can cause pool deaths.")
 	} else if a.Goals.PauseMS > 0 || r.hasSilences() {
 		sentences = append(sentences, "A stall is not a network outage, which gets a node declared dead sooner.")
 	}

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"gossip/internal/base/text"
 )
 
 // candidate is a combination of settings that fit the round trips.
@@ -55,7 +57,27 @@ func (n *network) candidates() (all []*candidate) {
 		all = append(all, &candidate{Settings: s, predicted: predicted, rank: rankOf(s, start)})
 	}
 	slices.SortStableFunc(all, func(a, b *candidate) int { return slices.Compare(a.rank[:], b.rank[:]) })
-	return all
+	return n.withSlowOnesLast(all)
+}
+
+// withSlowOnesLast moves the candidates to the end that detect a crash far later than a goal for the pause requires. In
+// a small pool, one such change can meet that goal, but two moderate changes serve better.
+func (n *network) withSlowOnesLast(all []*candidate) []*candidate {
+	pause := n.question.Goals.Pause
+	if pause == 0 {
+		return all
+	}
+
+	limitMS := max(n.detectLimitMS(n.start, Targets{}), bearableFactor*text.Milliseconds(pause))
+	var fast, slow []*candidate
+	for _, c := range all {
+		if c.predicted.DetectMS <= limitMS {
+			fast = append(fast, c)
+		} else {
+			slow = append(slow, c)
+		}
+	}
+	return append(fast, slow...)
 }
 
 // withIntervals returns the settings with each probe interval that fits the round trips.
