@@ -38,12 +38,23 @@ func (s *swim) rejoin(e gossip.MemberEnv) {
 	s.compareLists(e, s.list.idAt(int(position)))
 }
 
-// transportNotes warns of a run whose results depend on dskit's transport, which the model leaves out.
-func transportNotes(v param.Values, w gossip.Workload) []string {
-	dependsOnTransport := w.LosesPackets || w.CutsUDP
-	if v.Choice("rules") != "dskit" || !dependsOnTransport {
+// dskitNotes warns of a run with dskit's rules whose results do not apply to Loki and Mimir.
+func dskitNotes(v param.Values, w gossip.Workload) (notes []string) {
+	if v.Choice("rules") != "dskit" {
 		return nil
 	}
-	return []string{"probes and gossip use UDP, but Loki and Mimir send them over TCP, so these results of packet " +
-		"loss or blocked UDP do not carry over to them"}
+
+	if w.LosesPackets || w.CutsUDP { // the model leaves out dskit's transport
+		notes = append(notes, "probes and gossip use UDP, but Loki and Mimir send them over TCP, so these results of "+
+			"packet loss or blocked UDP do not carry over to them")
+	}
+
+	hasFixedProbes := v.Duration("interval") == 5*time.Second && v.Duration("timeout") == 2*time.Second &&
+		v.Int("indirect") == 3 && !v.Bool("tcp")
+	hasFixedSuspicions := v.Int("suspicion") == 4 && v.Int("suspicion_max") == 6
+	if !hasFixedProbes || !hasFixedSuspicions {
+		notes = append(notes, "Loki and Mimir have no settings for probes and suspicions, so they cannot be "+
+			"configured like this run")
+	}
+	return notes
 }

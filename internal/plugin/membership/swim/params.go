@@ -61,7 +61,7 @@ members.`[1:],
 		view.Neighbor, view.Accept, view.Disconnect, view.Ping, view.Ack, view.PingFor, Nack, view.News,
 		Digest, MemberList,
 	},
-	Notes:   transportNotes,
+	Notes:   dskitNotes,
 	Prepare: prepare,
 }
 
