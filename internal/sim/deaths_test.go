@@ -54,7 +54,8 @@ func TestOnlyNodesThatKeepBelievingAreBelievers(t *testing.T) {
 	tell(d, 13, 9, gossip.Alive, 3)
 
 	r := deathsAt(d, 20, nil)
-	assert.Equal(t, Deaths{Pool: Counts{}, Private: Counts{9: 1}, Believers: Counts{3: 1}, Brief: Counts{8: 1}}, r.Deaths)
+	want := Deaths{Pool: Counts{}, Private: Counts{9: 1}, Believers: Counts{3: 1}, Brief: Counts{8: 1}}
+	assert.Equal(t, want, r.Deaths)
 	requireFigures(t, figures{"private_deaths": 2}, r)
 }
 
@@ -182,7 +183,7 @@ func TestFailedProbesIncludeProbesOfSuspects(t *testing.T) {
 
 // A suspicion that a fault has raised can become a death long after the fault. A run must not end before that.
 func TestRunWaitsForOpenSuspicions(t *testing.T) {
-	protocol := over(t, "swim", "", "swim_rules=memberlist swim_verify=false swim_rings=0")
+	protocol := over(t, "swim", "", likeMemberlist)
 	lateDeaths := 0
 	for seed := range uint64(5) {
 		cfg := withFaults(t, protocol, "full", 50, seed, "cut rest -> 2..11 by 70% from 0s to 20s")
@@ -201,7 +202,7 @@ func TestRunWaitsForOpenSuspicions(t *testing.T) {
 // A slow recovery must not look like a split that lasts.
 func TestRunWaitsForASlowRecovery(t *testing.T) {
 	runWith := func(reconnect string, seed uint64) Result {
-		protocol := over(t, "swim", "", "swim_rules=memberlist swim_verify=false swim_rings=0 swim_reconnect="+reconnect)
+		protocol := over(t, "swim", "", likeMemberlist+" swim_reconnect="+reconnect)
 		return run(t, withFaults(t, protocol, "full", 2, seed, "partition 1 for 2m"))
 	}
 

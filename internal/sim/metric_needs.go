@@ -53,7 +53,8 @@ var countingRounds = always.with(&settings.Need{
 var probing = &settings.Need{
 	Holds: func(n *settings.Network) bool { return n.Protocol.Membership().SendsProbes },
 	Error: func(what string, n *settings.Network) error {
-		return problem.Usagef("membership %s sends no probes, so %s does not apply", n.Protocol.Membership().Name, what).
+		name := n.Protocol.Membership().Name
+		return problem.Usagef("membership %s sends no probes, so %s does not apply", name, what).
 			WithHint("omit it, or use --membership swim")
 	},
 }

@@ -133,7 +133,8 @@ func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
 func TestASplitOfLokiGetsRejoinInterval(t *testing.T) {
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 7, Preset: preset(t, "loki"), Faults: []string{"cut 1..3 <-> rest for 7m"}})
-	assert.Contains(t, out, "The pool stays split after the faults. Recommended: change rejoin_interval from 0s to 30s, which heals the split.")
+	assert.Contains(t, out, "The pool stays split after the faults. "+
+		"Recommended: change rejoin_interval from 0s to 30s, which heals the split.")
 	assert.Contains(t, out, "Also repair nodes 1..3 or their connection to the others.")
 	assert.Contains(t, out, "longest stall without a pool death 25s 25s longest outage without a pool death 17s 17s")
 	assert.NotContains(t, out, "false alarm")
