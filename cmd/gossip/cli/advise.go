@@ -3,15 +3,20 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/real/proc"
 	"gossip/internal/study/advise"
 	"gossip/internal/study/advise/tuning"
@@ -206,4 +211,64 @@ func readAdvisedTopology(name string) (string, error) {
 		return kind.Name, nil
 	}
 	return "", errors.New("it must be random or full")
+}
+
+// readScenario returns the flags and the scenario file as a scenario of gossip simulate. So a file may have every key
+// that simulate takes, and means the same in both commands.
+func (o *adviseOptions) readScenario(cmd *cobra.Command, c *cli) (*scenario.Scenario, error) {
+	if _, err := catalog.LookupMembership(o.membership.membership); err != nil {
+		return nil, problem.AsUsage(err)
+	}
+
+	var simulation simulateOptions
+	simulation.addFlags(new(cobra.Command), settings.Simulate)
+	simulation.file = o.network.file
+	for _, flag := range o.simulationFlags(cmd.Flags()) {
+		name, value, _ := strings.Cut(flag, "=")
+		if err := simulation.FlagSet.Set(name, value); err != nil {
+			return nil, problem.AsUsage(err)
+		}
+	}
+
+	if err := simulation.readSettings(cmd.Context()); err != nil {
+		return nil, err
+	}
+	if !simulation.Seed.Given {
+		simulation.Seed.Value = experiment.DefaultSeed
+	}
+
+	c.noteEach(simulation.InputNotes...)
+	if keys := outputKeys(simulation.FlagSet); keys != nil {
+		c.noteEach(fmt.Sprintf("%s: gossip advise does not use %s", simulation.file, text.And(keys)))
+	}
+	return simulation.Scenario, nil
+}
+
+// simulationFlags returns the given flags that gossip simulate has too, as NAME=VALUE.
+func (o *adviseOptions) simulationFlags(fs *pflag.FlagSet) []string {
+	// The flag --topology belongs to the advice on a protocol.
+	isTopology := func(flag string) bool { return strings.HasPrefix(flag, "topology=") }
+	given := slices.DeleteFunc(o.network.GivenFlags().Settings, isTopology)
+	for _, name := range []string{"preset", "membership", "seed"} {
+		if fs.Changed(name) {
+			given = append(given, name+"="+fs.Lookup(name).Value.String())
+		}
+	}
+
+	if fs.Changed("num-nodes") || fs.Changed("nodes") {
+		given = append(given, "num-nodes="+strconv.Itoa(o.question.Nodes))
+	}
+	return given
+}
+
+// outputKeys returns the given flags of gossip simulate that only choose what it prints or plots.
+func outputKeys(fs *pflag.FlagSet) (names []string) {
+	fs.Visit(func(f *pflag.Flag) {
+		section := settings.SectionOf(f) // the flags of plots have no section
+		isAboutOutput := section == "" || section == settings.OutputSection
+		if isAboutOutput && f.Name != "among" {
+			names = append(names, f.Name)
+		}
+	})
+	return names
 }
