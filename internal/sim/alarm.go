@@ -8,7 +8,7 @@ type alarm struct {
 	beganAt  time.Duration // when the first node declared it dead
 	endedAt  time.Duration // when an accuser last withdrew
 
-	lateWithdrawers idSet // the accusers that have withdrawn, but not within BriefDeath after beganAt
+	lateWithdrawers idSet // the accusers that have withdrawn, but not within briefDeath after beganAt
 	isPrivate       bool  // the alarm is false, and has not been part of a pool death
 }
 
@@ -17,9 +17,9 @@ type alarm struct {
 // of a member can then lead to verdicts that do not overlap: early accusers withdraw before late accusers begin.
 const alarmGap = 10 * time.Second
 
-// BriefDeath is about twice the time in which a refutation reaches a whole pool. A node that believes a death for a
+// briefDeath is about twice the time in which a refutation reaches a whole pool. A node that believes a death for a
 // shorter time has only heard of it early, so nothing is wrong with that node.
-const BriefDeath = 3 * time.Second
+const briefDeath = 3 * time.Second
 
 // accuse notes that a node lists the member as dead.
 func (a *alarm) accuse(node int, isPoolDeath bool) {
@@ -37,7 +37,7 @@ func (a *alarm) withdraw(node int, now time.Duration) {
 
 	a.accusers.remove(node)
 	a.endedAt = now
-	if now-a.beganAt >= BriefDeath {
+	if now-a.beganAt >= briefDeath {
 		a.lateWithdrawers.add(node)
 	}
 }

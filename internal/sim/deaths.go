@@ -25,7 +25,7 @@ func (c Counts) Total() (total int) {
 type Deaths struct {
 	// Pool counts, for each member, the deaths that more than half of the other running nodes believed.
 	Pool Counts `json:"pool,omitempty"`
-	// Private counts, for each member, the deaths that fewer nodes believed, for at least BriefDeath.
+	// Private counts, for each member, the deaths that fewer nodes believed, for at least briefDeath.
 	Private Counts `json:"private,omitempty"`
 	// Believers counts, for each node, the deaths in Private that it believed for that long.
 	Believers Counts `json:"believers,omitempty"`

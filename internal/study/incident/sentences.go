@@ -11,7 +11,7 @@ import (
 
 // Sentences returns the verdict: whom the pool declared dead, who believed other deaths, and how the runs ended.
 func (s Summary) Sentences() []string {
-	all := []string{s.PoolSentence(), s.PrivateSentence(), s.StillDeadSentence(), s.RecoverySentence()}
+	all := []string{s.PoolSentence(), s.PrivateSentence(), s.stillDeadSentence(), s.recoverySentence()}
 	if s.idsVary() && s.HasDeaths() {
 		all = append(all, "The faults choose their nodes in each run, so only --runs 1 can name them.")
 	}
@@ -44,8 +44,8 @@ func (s Summary) PrivateSentence() string {
 	return fmt.Sprintf("Only %s believed that %s had died (%s).", s.believers(d), s.victims(d.Private), counts)
 }
 
-// StillDeadSentence says who is listed as dead at the end, and by whom. It returns "" if nobody is.
-func (s Summary) StillDeadSentence() string {
+// stillDeadSentence says who is listed as dead at the end, and by whom. It returns "" if nobody is.
+func (s Summary) stillDeadSentence() string {
 	if s.StillDeadRuns == 0 {
 		return ""
 	}
@@ -65,9 +65,9 @@ func (s Summary) StillDeadSentence() string {
 	return when + ", " + strings.Join(clauses, ", and ") + "."
 }
 
-// RecoverySentence says how the runs without a member that is still listed as dead have ended. It returns "" if there
+// recoverySentence says how the runs without a member that is still listed as dead have ended. It returns "" if there
 // are no such runs, or if there was nothing to recover from.
-func (s Summary) RecoverySentence() string {
+func (s Summary) recoverySentence() string {
 	if len(s.Recoveries) == 0 {
 		if s.StillDeadRuns == 0 && s.HasDeaths() {
 			return "At the end, " + s.nobody() + " was listed as dead."

@@ -210,8 +210,7 @@ func (r *Report) faultBands(end float64) (bands []render.Band) {
 func (p Summary) addFaultBands(bands []render.Band, end float64, byKind bool) []render.Band {
 	const forever = math.MaxInt64 // the end of a fault that has none
 	plan := p.Setup.Faults
-	timeline, _ := plan.Timeline(p.Setup.Topology.N, p.Runs[0].Seed) // cannot fail: the runs have used this plan
-	for _, span := range timeline.Spans(forever) {
+	for _, span := range p.timelineOf(p.Runs[0]).Spans(forever) {
 		from := p.inUnits(span.At)
 		if from > end {
 			break // the remaining spans begin even later

@@ -82,7 +82,7 @@ func (r *Report) membershipMetrics() []string {
 	case hasOnlyPartialViews:
 		return []string{"detect_last", "components"}
 	case r.studiesIncident():
-		return r.metricsOfIncident()
+		return r.fittingIncidentMetrics()
 	case hasCrashesOnly(d):
 		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
 	case len(d.Scenario.FaultTexts()) > 0: // some membership has a partial view, or the parts are of an earlier release
@@ -100,8 +100,8 @@ func (r *Report) studiesIncident() bool {
 	return studiesPool && len(d.Scenario.FaultTexts()) > 0 && !hasCrashesOnly(d)
 }
 
-// metricsOfIncident names the incidentMetrics that fit the faults, and the detection time of any crashes.
-func (r *Report) metricsOfIncident() []string {
+// fittingIncidentMetrics names the incidentMetrics that fit the faults, and the detection time of any crashes.
+func (r *Report) fittingIncidentMetrics() []string {
 	canRecover := func(p Summary) bool {
 		if len(p.Runs) == 0 {
 			return false

@@ -5,12 +5,12 @@ import "gossip/internal/core/gossip"
 // SettingName says what a parameter is called in the systems that use memberlist.
 type SettingName struct {
 	Param      string // the short name
-	Memberlist string // a field of memberlist.Config
+	Memberlist string // a field of memberlist.Config; "" if it has none
 	Consul     string // a key of gossip_lan and gossip_wan; "" if Consul has none
 	Loki       string // a key of the block memberlist in the YAML of Loki and Mimir; "" if they have none
 }
 
-// SettingNames returns the parameters that have a setting with the same value in memberlist.
+// SettingNames returns the parameters that have a setting with the same value in memberlist, Consul or Loki.
 func SettingNames() []SettingName {
 	return []SettingName{
 		{"interval", "ProbeInterval", "probe_interval", ""},
@@ -23,13 +23,14 @@ func SettingNames() []SettingName {
 		{"gossip_interval", "GossipInterval", "gossip_interval", "gossip_interval"},
 		{"sync", "PushPullInterval", "", "pull_push_interval"},
 		{"tcp_timeout", "TCPTimeout", "", "stream_timeout"},
+		{"reconnect", "", "", "rejoin_interval"}, // memberlist itself never reconnects
 	}
 }
 
 func otherNames() gossip.NameTable {
 	table := gossip.NameTable{
 		Systems: []string{"memberlist", "Consul", "Loki"},
-		Names:   map[string][]string{"reconnect": {"", "", "rejoin_interval"}}, // memberlist itself never reconnects
+		Names:   make(map[string][]string),
 		Advice:  adviceForOtherNames(),
 	}
 	for _, name := range SettingNames() {

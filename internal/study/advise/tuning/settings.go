@@ -29,15 +29,10 @@ type Settings struct {
 	Fanout       int // the number of members that a node gossips to per GossipInterval
 }
 
-// settingNames returns the names of the fields of Settings.
-func settingNames() []swim.SettingName {
-	return append(swim.SettingNames(), swim.SettingName{Param: "reconnect", Loki: "rejoin_interval"})
-}
-
 // isSetting reports whether Settings has a field for a parameter, which must have its full name.
 func isSetting(p param.Setting) bool {
 	isNamed := func(name swim.SettingName) bool { return fullName(name.Param) == p.Name }
-	return slices.ContainsFunc(settingNames(), isNamed)
+	return slices.ContainsFunc(swim.SettingNames(), isNamed)
 }
 
 // fields returns pointers to the durations and to the integers. The keys are the short names of their parameters.
@@ -92,7 +87,7 @@ func (s Settings) value(name string) string {
 // MarshalJSON implements json.Marshaler.
 func (s Settings) MarshalJSON() ([]byte, error) {
 	values := make(map[string]string)
-	for _, name := range settingNames() {
+	for _, name := range swim.SettingNames() {
 		values[fullName(name.Param)] = s.value(name.Param)
 	}
 	return json.Marshal(values)
@@ -111,7 +106,7 @@ type Change struct {
 // changesFrom lists the settings that differ from the old ones.
 func (s Settings) changesFrom(old Settings) []Change {
 	changes := []Change{}
-	for _, name := range settingNames() {
+	for _, name := range swim.SettingNames() {
 		before, after := old.value(name.Param), s.value(name.Param)
 		if before != after {
 			changes = append(changes, Change{
