@@ -1,4 +1,4 @@
-// Package cli has the commands of the program gossip. Other modules call [Main] to add protocols to it; see package
+// Package cli has the commands of the program gossip. Other modules add to it with [Main] or a [Program]; see package
 // gossip/protocol.
 package cli
 

@@ -22,12 +22,21 @@ import (
 //
 // An additional protocol replaces a built-in protocol of the same name. If the declaration of a protocol is invalid,
 // Main reports the error and exits with code 1.
-func Main(protocols ...protocol.Protocol) {
+func Main(protocols ...protocol.Protocol) { Program{Protocols: protocols}.Main() }
+
+// Program is the gossip program with the additions of a user. Name the fields in a literal, because it may gain more.
+type Program struct {
+	// Protocols are offered by --protocol.
+	Protocols []protocol.Protocol
+}
+
+// Main is like the function [Main], with all additions of the program.
+func (p Program) Main() {
 	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument { // a command has started this process to talk to Nomad
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
 
-	replaced, err := addProtocols(protocols)
+	replaced, err := addProtocols(p.Protocols)
 	if err != nil {
 		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
 		text.WriteError(os.Stderr, err.Error(), hint)
