@@ -58,6 +58,7 @@ func PanicInLog(log []byte) error {
 // Watchdog runs work that calls a protocol, and detects when the protocol hangs.
 type Watchdog struct {
 	ProtocolName string
+	Subject      string        // names other code than a protocol, such as "observer spy"; it replaces ProtocolName
 	Limit        time.Duration // how long one call of the protocol may take
 	progress     atomic.Int64  // the number of calls that have returned
 }
@@ -111,7 +112,8 @@ func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 		}
 		stalledChecks++
 		if stalledChecks == checksPerLimit {
-			text := fmt.Sprintf("protocol %s hangs: a method has not returned for %v", w.ProtocolName, w.Limit)
+			subject := cmp.Or(w.Subject, "protocol "+w.ProtocolName)
+			text := fmt.Sprintf("%s hangs: a method has not returned for %v", subject, w.Limit)
 			return &problem.Error{Text: text, Hint: place}
 		}
 	}
