@@ -75,7 +75,7 @@ type Env interface {
 	private.Sealed
 }
 
-// Oracle is the Env that a Measurer gets. It also knows facts that no real node could know.
+// Oracle is the Env that a Measurer or an Observer gets. It also knows facts that no real node could know.
 type Oracle interface {
 	Env
 

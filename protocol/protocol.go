@@ -89,10 +89,13 @@ type Setup struct {
 }
 
 // Metric is a number that a Measurer reports for each node. The result of a run is the mean over the nodes that are
-// live and honest at its end.
+// live and honest at its end. The metric of an Observer is one number for the whole network.
+//
+// Tables and plots show the Unit. Plots show a "fraction" in percent, and both show "bytes" in KB or MB. The unit
+// "time" of an Observer's metric means seconds, which results convert to rounds with --synchronous.
 type Metric struct {
-	Name string // results prefix it with the name of the protocol: "mesh" becomes gossipsub_mesh
-	Unit string // such as "peers"
+	Name string // results prefix it with the name of its protocol or observer: "mesh" becomes gossipsub_mesh
+	Unit string // such as "peers" or "s"
 	Doc  string // what the metric measures, as a phrase in lower case
 
 	// Ratio, unless empty, names two earlier metrics. This metric is then not measured, but computed: it is the result

@@ -18,7 +18,8 @@
 // # Measuring
 //
 // A run sets its usual metrics at its end. Config.Request asks for more: costly metrics, statistics of the values of
-// nodes, curves over time (Series), and the values of single nodes or messages (Rows). A request never changes the run.
+// nodes, curves over time (Series), and the values of single nodes or messages (Rows). The metrics of a user's
+// observers need a request too. A request never changes the run.
 //
 // # Determinism
 //

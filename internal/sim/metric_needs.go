@@ -28,6 +28,7 @@ var (
 	membership   = always.with(settings.Membership)
 	crashes      = &scope{needs: membership.needs, wants: []*settings.Need{settings.Crash}}
 	ofGraph      = &scope{}
+	observed     = always.simulated() // the scope of the metrics of users' observers
 	ofOverlay    = always.with(settings.Membership)
 	sharedState  = always.with(settings.Writes)
 	bytesCounted = always.with(&settings.Need{

@@ -48,7 +48,7 @@ func listedMetric(name string) (Metric, bool) {
 // isListedMetric reports whether Metrics has a metric with this name. It is much faster than listedMetric.
 func isListedMetric(name string) bool {
 	_, isOwn := positions[name]
-	return isOwn || catalog.HasMetric(name)
+	return isOwn || catalog.HasMetric(name) || isObserved(name)
 }
 
 // positions has the position of each element of the variable metrics, by its name.

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// pluginMetrics returns the metrics that the protocols and memberships of the catalog define for themselves.
+// pluginMetrics returns the metrics that the protocols, memberships and observers of the catalog define.
 func pluginMetrics() (all []Metric) {
 	add := func(owner, source string, declared []gossip.Metric) {
 		for _, m := range declared {
@@ -38,22 +38,53 @@ func pluginMetrics() (all []Metric) {
 	for _, info := range catalog.Memberships() {
 		add(info.Name, info.Source, info.Metrics)
 	}
+	return append(all, observedMetrics()...)
+}
+
+// observedMetrics returns the metrics of the observers.
+func observedMetrics() (all []Metric) {
+	for _, info := range catalog.Observers() {
+		for _, m := range info.Metrics {
+			doc := m.Doc
+			if m.Ratio[0] != "" {
+				doc += "; " + m.Ratio[0] + " divided by " + m.Ratio[1]
+			}
+			all = append(all, Metric{
+				Name:   m.Name,
+				Unit:   m.Unit,
+				Axis:   m.Name,
+				Source: "observer " + info.Name,
+				scope:  observed,
+				Doc:    doc,
+			})
+		}
+	}
 	return all
 }
 
-// IsUsersMetric reports whether a user's protocol declares a metric. In that program, the name then means the user's
-// metric, even if a later release has given it to a built-in one.
-func IsUsersMetric(name string) bool { return catalog.AddedProtocolWithMetric(name) != "" }
+// IsObserved reports whether a user's observer declares the metric.
+func (m Metric) IsObserved() bool { return m.scope == observed }
 
-// isReplaced reports whether a user's protocol has taken the name of a metric of another protocol or a membership.
-func isReplaced(owner, metric string) bool {
-	user := catalog.AddedProtocolWithMetric(metric)
-	return user != "" && user != owner
+func isObserved(name string) bool { return catalog.ObserverWithMetric(name) != "" }
+
+// IsUsersMetric reports whether a user's protocol or observer declares a metric. In that program, the name then means
+// the user's metric, even if a later release has given it to a built-in one.
+func IsUsersMetric(name string) bool {
+	return catalog.AddedProtocolWithMetric(name) != "" || isObserved(name)
 }
 
-// Owner returns the protocol or the membership that defines the metric, such as "protocol plumtree". It returns
-// "" for the metrics that the simulator defines.
+// isReplaced reports whether a user has taken the name of a metric of another protocol or a membership.
+func isReplaced(owner, metric string) bool {
+	user := catalog.AddedProtocolWithMetric(metric)
+	return (user != "" && user != owner) || isObserved(metric)
+}
+
+// Owner returns the protocol, the membership or the observer that defines the metric, such as "protocol plumtree". It
+// returns "" for the metrics that the simulator defines.
 func (m Metric) Owner() string {
+	if m.IsObserved() {
+		return "observer " + catalog.ObserverWithMetric(m.Name)
+	}
 	for _, info := range catalog.Protocols() {
 		if m.IsAmong(info.Metrics) && !isReplaced(info.Name, m.Name) {
 			return "protocol " + info.Name
@@ -85,6 +116,10 @@ func (r *Result) SetMeasurements(q Request, nodes iter.Seq2[int, map[string]floa
 
 	for id, values := range nodes {
 		for name, value := range values {
+			if isObserved(name) { // an observer has taken the name
+				continue
+			}
+
 			sums[name] += value
 			counts[name]++
 			if column, isRequested := requested[name]; isRequested {
@@ -101,7 +136,7 @@ func (r *Result) SetMeasurements(q Request, nodes iter.Seq2[int, map[string]floa
 
 	for _, m := range ratioMetrics() {
 		dividend, divisor := m.Ratio[0], m.Ratio[1]
-		if counts[dividend] > 0 && sums[divisor] != 0 {
+		if counts[dividend] > 0 && sums[divisor] != 0 && !isObserved(m.Name) {
 			r.SetByName(m.Name, sums[dividend]/sums[divisor])
 		}
 	}

@@ -25,6 +25,9 @@ type Request struct {
 	Metrics []Metric // the run measures these metrics, and gives rows to those that can have them; see Metric.HasRows
 	Per     Per
 
+	// Observers measure those of their metrics that are in Metrics.
+	Observers []Observer `json:"-"`
+
 	// MinTick is the shortest time between two samples that the nodes can bear. Only real processes have one.
 	MinTick time.Duration
 
@@ -71,7 +74,7 @@ var messageMetrics = []string{
 
 // changesOverTime reports whether the metric describes a moment of a run, or is a rate.
 func (m Metric) changesOverTime() bool {
-	if m.IsRate() || m.isOfPlugin() { // protocols and memberships measure the current state of a node
+	if m.IsRate() || m.isOfPlugin() { // plug-ins measure the current state
 		return true
 	}
 
@@ -83,13 +86,15 @@ func (m Metric) changesOverTime() bool {
 	return !isDuration && !isOfFixedTime && !isSpreadOfTraffic
 }
 
-// isOfPlugin reports whether a protocol or a membership defines the metric, or the value of which it is a statistic.
-func (m Metric) isOfPlugin() bool { return m.scope == nil }
+// isOfPlugin reports whether a protocol, a membership or an observer defines the metric, or the value of which it is a
+// statistic.
+func (m Metric) isOfPlugin() bool { return m.scope == nil || m.IsObserved() }
 
 // NeedsRequest reports whether a run may lack the metric merely because its request does not have it.
 func (m Metric) NeedsRequest() bool {
 	isStatistic := m.Base() != m.Name
-	return isStatistic || m.IsOfGraph() || m.isBuiltInAmong([]string{"t", "hop", "load", "sent_bytes", "view_accuracy"})
+	isCostly := m.IsOfGraph() || m.IsObserved()
+	return isStatistic || isCostly || m.isBuiltInAmong([]string{"t", "hop", "load", "sent_bytes", "view_accuracy"})
 }
 
 // IsOfGraph reports whether the metric describes the graph that the live nodes and their peers form.

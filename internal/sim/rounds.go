@@ -174,7 +174,9 @@ func (r *rounds) run(ctx context.Context) (trace.End, error) {
 			return trace.Expired, nil
 		}
 
-		s.sampler.sampleIfDue()
+		if err := s.sampler.sampleIfDue(); err != nil {
+			return "", err
+		}
 		s.noteProgress()
 		r.round++
 		s.now = r.round * r.length

@@ -44,7 +44,7 @@ var deliveryValues = []string{"t", "hop"}
 // IsNodeValue reports whether each node has a value of the metric. The metric is then their mean.
 func (m Metric) IsNodeValue() bool {
 	if m.isOfPlugin() {
-		return m.Base() == m.Name
+		return m.Base() == m.Name && !m.IsObserved()
 	}
 	return slices.Contains(nodeValues, m.Name)
 }

@@ -25,8 +25,16 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 		return Result{}, err
 	}
 
-	s := w.sim
-	s.progress = &w.progress
+	w.sim.progress = &w.progress
+	r, err := w.sim.runChecked(ctx, cfg)
+	if err != nil {
+		w.sim = new(simulation) // if a protocol or an observer hangs, its goroutine still uses the old simulation
+	}
+	return r, err
+}
+
+// runChecked is run, with the checks that a user's protocol needs.
+func (s *simulation) runChecked(ctx context.Context, cfg Config) (Result, error) {
 	if !cfg.Protocol.Info().IsAdded {
 		return s.run(ctx, cfg)
 	}
@@ -45,7 +53,6 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 		return s.guard.checkEnd(r.End)
 	})
 	if err != nil {
-		w.sim = new(simulation) // if the protocol hangs, its goroutine still uses the old simulation
 		return Result{}, err
 	}
 	return r, nil
@@ -70,6 +77,9 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 	}
 
 	r := Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
+	if err := s.observers.measureTwice(&r); err != nil {
+		return Result{}, err
+	}
 	s.setMetrics(&r)
 	if ctx.Err() != nil { // the metrics of the graph may be missing or wrong
 		return Result{}, ctx.Err()
@@ -121,7 +131,9 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 				s.now = until
 				return trace.Expired, nil
 			}
-			s.sampler.sample()
+			if err := s.sampler.sample(); err != nil {
+				return "", err
+			}
 		}
 
 		e := s.queue.pop()

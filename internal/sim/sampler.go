@@ -31,21 +31,29 @@ func (p *sampler) prepare(s *simulation) {
 }
 
 // sampleIfDue takes a sample at the end of a round, if one is due.
-func (p *sampler) sampleIfDue() {
-	if p.sim.now >= p.next {
-		p.sample()
+func (p *sampler) sampleIfDue() error {
+	if p.sim.now < p.next {
+		return nil
 	}
+	return p.sample()
 }
 
-// sample records the metrics at the time p.next. All events up to that time must be over, and no later ones.
-func (p *sampler) sample() {
+// sample records the metrics at the time p.next. All events up to that time must be over, and no later ones. Only an
+// observer can cause an error.
+func (p *sampler) sample() error {
 	s := p.sim
 	now, random := s.now, *s.nodeRandom
 	s.now = p.next
 
 	var r Result
+	if s.cfg.Request.Per == PerTime { // a run that learns takes samples even without that
+		if err := s.observers.measure(&r); err != nil {
+			return err
+		}
+	}
 	for _, c := range p.Curves {
-		if _, isSet := r.Value(c.Metric.Name); !isSet { // the part of an earlier metric may have set it
+		_, isSet := r.Value(c.Metric.Name) // the part of an earlier metric may have set it
+		if !isSet && !c.Metric.IsObserved() {
 			measure := partOf(c.Metric)
 			measure(s, &r)
 		}
@@ -55,6 +63,7 @@ func (p *sampler) sample() {
 	s.now = now
 	*s.nodeRandom = random // a user's protocol may draw random numbers to measure a node
 	p.next = int64(p.After(time.Duration(p.next)))
+	return nil
 }
 
 // record adds the current values to the curves. r has the metrics as they are now.

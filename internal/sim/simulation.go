@@ -50,6 +50,7 @@ type simulation struct {
 	sharing   sharing
 	sampler   sampler
 	graph     graphMeter
+	observers observerMeter
 
 	prefetcher prefetcher
 	progress   *runProgress // may be nil
@@ -117,6 +118,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 	s.estimates.prepare(s)
 	s.sampler.prepare(s)
 	s.graph.prepare(ctx, s)
+	s.observers = observerMeter{sim: s, ctx: ctx}
 	return nil
 }
 
@@ -199,6 +201,7 @@ func pathsKept(cfg Config, nodes int) int {
 const (
 	streamNodes = 0x6e6f646573 + (iota << 40) // "nodes" in ASCII
 	streamNetwork
+	streamObservers // see observedNode.Rand
 )
 
 // input returns the value that the node with index i brings to an aggregation.

@@ -226,6 +226,9 @@ func (c *cli) suggestForFlag(cmd *cobra.Command, name string) string {
 		return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
 			name, protocols[0], name, value)
 	}
+	if observer, _ := catalog.ObserverWithParam(name); observer != "" && isObservable(cmd) {
+		return fmt.Sprintf("%s is a parameter of observer %s: use --param %s=%s", name, observer, name, value)
+	}
 	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}

@@ -28,6 +28,9 @@ func Main(protocols ...protocol.Protocol) { Program{Protocols: protocols}.Main()
 type Program struct {
 	// Protocols are offered by --protocol.
 	Protocols []protocol.Protocol
+
+	// Observers add metrics to all simulations.
+	Observers []protocol.Observer
 }
 
 // Main is like the function [Main], with all additions of the program.
@@ -37,6 +40,9 @@ func (p Program) Main() {
 	}
 
 	replaced, err := addProtocols(p.Protocols)
+	if err == nil {
+		err = addObservers(p.Observers)
+	}
 	if err != nil {
 		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
 		text.WriteError(os.Stderr, err.Error(), hint)

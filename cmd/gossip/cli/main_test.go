@@ -28,6 +28,9 @@ import (
 const stallTimeout = "10s"
 
 func TestMain(m *testing.M) {
+	if filepath.Base(os.Args[0]) == "observed" {
+		observedLab().Main()
+	}
 	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
 	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") {
 		Main(labProtocols()...)
@@ -36,7 +39,11 @@ func TestMain(m *testing.M) {
 	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {
 		panic(err)
 	}
-	testscript.Main(m, map[string]func(){"gossip": func() { Main() }, "lab": func() { Main(labProtocols()...) }})
+	testscript.Main(m, map[string]func(){
+		"gossip":   func() { Main() },
+		"lab":      func() { Main(labProtocols()...) },
+		"observed": func() { observedLab().Main() },
+	})
 }
 
 // TestScripts runs the scripts in testdata/script. Each has its own state directory, and its networks are

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 )
@@ -73,7 +74,8 @@ func completeParams(cmd *cobra.Command, _ []string, word string) (
 	return words, directive | cobra.ShellCompDirectiveNoSpace
 }
 
-// chosenParams returns the parameters of the protocols and memberships that the flags or their preset select.
+// chosenParams returns the parameters of the protocols and memberships that the flags or their preset select. A
+// simulation also has those of the observers.
 func chosenParams(cmd *cobra.Command) (params []param.Param) {
 	add := func(more []param.Param) {
 		for _, p := range more {
@@ -83,6 +85,9 @@ func chosenParams(cmd *cobra.Command) (params []param.Param) {
 		}
 	}
 
+	if isObservable(cmd) {
+		add(catalog.ObserverParams())
+	}
 	for _, name := range chosenNames(cmd, "protocol") {
 		if info, err := catalog.LookupProtocol(name); err == nil {
 			add(info.AllParams())
@@ -95,6 +100,9 @@ func chosenParams(cmd *cobra.Command) (params []param.Param) {
 	}
 	return params
 }
+
+// isObservable reports whether a command runs the user's observers.
+func isObservable(cmd *cobra.Command) bool { return cmd.Name() == settings.Simulate.String() }
 
 // chosenNames returns the comma-separated names in a flag. If the flag was not given, the preset's value replaces the
 // default.

@@ -172,10 +172,12 @@ func completeAgainst(cmd *cobra.Command, args []string, word string) ([]cobra.Co
 	return append(swept, metrics...), directive
 }
 
-func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func completeMetrics(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
 	for _, m := range sim.Metrics() {
-		words = append(words, cobra.CompletionWithDesc(m.Name, m.Doc))
+		if !m.IsObserved() || isObservable(cmd) {
+			words = append(words, cobra.CompletionWithDesc(m.Name, m.Doc))
+		}
 	}
 	return words, cobra.ShellCompDirectiveNoFileComp
 }

@@ -7,7 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/core/gossip"
 	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
 
@@ -18,7 +20,7 @@ type metricGroup struct {
 	metrics []sim.Metric
 }
 
-// metricGroups returns all metrics of the simulator, each in one group.
+// metricGroups returns the metrics of the simulator, each in one group. It omits those of observers.
 func metricGroups() []metricGroup {
 	const (
 		spreading = iota
@@ -44,6 +46,8 @@ func metricGroups() []metricGroup {
 	for _, m := range sim.Metrics() {
 		var group *metricGroup
 		switch {
+		case m.IsObserved():
+			continue
 		case m.Owner() != "":
 			group = &groups[ownedByPlugin]
 		case m.IsOfGraph() && !m.HasNeed(settings.Membership):
@@ -81,13 +85,41 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
+	for _, observer := range catalog.Observers() {
+		help += observerHelp(observer)
+	}
 	for _, group := range metricGroups() {
 		help += "\n" + group.title + ":\n\n"
 		for _, m := range group.metrics {
-			help += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit)+rowsText(m))
+			help += metricEntry(m)
 		}
 	}
 	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
+}
+
+// observerHelp lists the metrics and the parameters of an observer.
+func observerHelp(observer gossip.ObserverInfo) string {
+	help := "\nObserver " + observer.Name + ", which measures the whole network in any simulation:\n\n"
+	for _, declared := range observer.Metrics {
+		m, _ := sim.LookupMetric(declared.Name)
+		help += metricEntry(m)
+	}
+
+	if len(observer.Params) > 0 {
+		help += "\nIts parameters, for --param:\n\n"
+	}
+	for _, p := range observer.Params {
+		help += entry(p.Name, fmt.Sprintf("%s; %s (default %s)", p.Doc, p.Bounds(), p.Default))
+	}
+	return help
+}
+
+func metricEntry(m sim.Metric) string {
+	definition := m.Doc
+	if m.Unit != "" {
+		definition += " [" + m.Unit + "]"
+	}
+	return entry(m.Name, definition+rowsText(m))
 }
 
 // rowsText lists the kinds of rows that a metric has, as in " (per time, node)".

@@ -2,7 +2,6 @@ package gossip
 
 import (
 	"slices"
-	"strings"
 
 	"gossip/internal/core/param"
 	"gossip/protocol"
@@ -50,8 +49,7 @@ func (info ProtocolInfo) AllParams() []param.Param {
 // DeclaredName returns the name with which the protocol declares a parameter, or else the given name. The two can
 // differ, because the flag --param replaces hyphens with underscores.
 func (info ProtocolInfo) DeclaredName(given string) string {
-	isMeant := func(p param.Param) bool { return strings.ReplaceAll(p.Name, "-", "_") == given }
-	i := slices.IndexFunc(info.Params, isMeant)
+	i := param.IndexAsTyped(info.Params, given)
 	if i < 0 || info.HasParam(given) {
 		return given
 	}

@@ -182,6 +182,12 @@ func Index(params []Param, name string) int {
 // Has reports whether one of the parameters has the given name.
 func Has(params []Param, name string) bool { return Index(params, name) >= 0 }
 
+// IndexAsTyped is like Index, but does not tell hyphens from underscores, because the flag --param does not.
+func IndexAsTyped(params []Param, name string) int {
+	typed := func(name string) string { return strings.ReplaceAll(name, "-", "_") }
+	return slices.IndexFunc(params, func(p Param) bool { return typed(p.Name) == typed(name) })
+}
+
 // Bounds says in words which values the parameter can have.
 func (p Param) Bounds() string {
 	off := ""

@@ -37,8 +37,9 @@ func (e *Error) Hint() string { return e.Advice }
 
 // Owner names the protocol or membership that declares the parameters, for error messages.
 type Owner struct {
-	Kind string // "protocol" or "membership"
+	Kind string // "protocol", "membership" or "observer"
 	Name string
+	Help string // the command that lists the parameters; "" means gossip describe-KIND NAME
 }
 
 // Values holds a value for each declared parameter. Its methods panic on a name that was not declared with
@@ -96,8 +97,8 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 }
 
 func outOfBoundsError(owner Owner, p Param, text string) error {
-	advice := fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s\n%s",
-		p.Name, p.Default, owner.Kind, owner.Name, p.Advice)
+	help := cmp.Or(owner.Help, "gossip describe-"+owner.Kind+" "+owner.Name)
+	advice := fmt.Sprintf("the default is %s=%s; see %s\n%s", p.Name, p.Default, help, p.Advice)
 	return &Error{
 		Text:   fmt.Sprintf("%s=%s: %s of %s %s must be %s", p.Name, text, p.Name, owner.Kind, owner.Name, p.Bounds()),
 		Advice: strings.TrimSpace(advice),

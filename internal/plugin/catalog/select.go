@@ -69,6 +69,9 @@ func FullParamName(membership gossip.MembershipInfo, protocol, paramName string)
 	if declared := info.DeclaredName(paramName); info.HasParam(declared) {
 		return declared
 	}
+	if observer, declared := ObserverWithParam(paramName); observer != "" { // a user's name wins over a short name
+		return declared.Name
+	}
 
 	if param.Has(membership.Params, paramName) {
 		return membership.FullName(paramName)
@@ -138,11 +141,15 @@ func checkParamNames(s gossip.Selection) error {
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
-		if !slices.Contains(declared, name) {
-			return &param.Error{
-				Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
-				Advice: adviceForUnknownParam(s, name, declared),
-			}
+		if slices.Contains(declared, name) {
+			continue
+		}
+		if err := checkNotOfObserver(name); err != nil {
+			return err
+		}
+		return &param.Error{
+			Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
+			Advice: adviceForUnknownParam(s, name, declared),
 		}
 	}
 	return nil
@@ -160,6 +167,9 @@ func adviceForUnknownParam(s gossip.Selection, name string, declared []string) s
 	}
 	if others := ProtocolsWith(name); others != nil {
 		advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
+	}
+	if question := adviceForObservers(name); question != "" {
+		advice += "\n" + question
 	}
 	return advice
 }

@@ -22,6 +22,9 @@ func newAxis(name, label string, fractions bool) render.Axis {
 // metricAxis returns the axis for the values of a metric.
 func (r *Report) metricAxis(m sim.Metric) render.Axis {
 	label, unit := r.metricLabel(m)
+	if m.Unit == "fraction" || m.Unit == "bytes" { // the axis adds a percent sign, or its ticks have units
+		unit = ""
+	}
 	axis := newAxis(m.Name, label+unit, m.Unit == "fraction")
 	axis.Bytes = m.Unit == "bytes"
 	return axis

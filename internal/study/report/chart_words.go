@@ -17,13 +17,21 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// metricLabel returns the name of a metric on an axis, and its unit in parentheses. Only times have a unit here: the
-// names of the other metrics imply theirs, and newAxis adds the percent sign of fractions.
+// metricLabel returns the name of a metric on an axis, and its unit in parentheses unless the name implies it.
 func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
-	if m.Unit != "time" {
-		return m.Axis, ""
+	switch {
+	case m.Unit == "time":
+		return timeLabel(m), " (" + r.unitOf("time") + ")"
+	case hasUsersUnit(m):
+		return text.Words(m.Axis), " (" + m.Unit + ")"
+	case sim.IsUsersMetric(m.Base()):
+		return text.Words(m.Axis), ""
 	}
+	return m.Axis, ""
+}
 
+// timeLabel returns the name of a time on an axis.
+func timeLabel(m sim.Metric) string {
 	shortNames := map[string]string{
 		"t_avg":        "mean delivery time",
 		"t_last":       "time to last delivery",
@@ -37,10 +45,10 @@ func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
 	if m.Base() == "t" {
 		short = m.Axis
 	}
-	if m.Owner() != "" { // a protocol or a membership has declared the metric
+	if m.Owner() != "" { // a plug-in has declared the metric
 		short = text.Words(m.Name)
 	}
-	return cmp.Or(short, "time "+m.Axis), " (" + r.unitOf("time") + ")"
+	return cmp.Or(short, "time "+m.Axis)
 }
 
 // explainCurves returns the text below a plot of the metrics: what its curves and bands are, and which runs they leave

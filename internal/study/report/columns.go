@@ -42,7 +42,8 @@ func (r *Report) rows() []sim.Metric {
 	}
 
 	names := scenario.MetricNames(r.mainMetrics())
-	if slices.Contains(names, "coverage") && len(names) < fewMetrics {
+	builtIn := len(names) - len(r.design.DefaultObserved())
+	if slices.Contains(names, "coverage") && builtIn < fewMetrics {
 		if p := r.Points[0]; p.RunsWith("mean_hop") == len(p.Runs) { // an extra row is not worth a note on its gaps
 			names = append(names, "mean_hop")
 		}
@@ -110,7 +111,7 @@ func (r *Report) mainMetrics() []sim.Metric {
 		return chosen
 	}
 
-	names := r.leadingMetrics()
+	names := append(scenario.MetricNames(d.DefaultObserved()), r.leadingMetrics()...)
 	switch {
 	case d.AnyPoint(scenario.Point.Publishes):
 		names = append(names, r.messageMetrics()...)

@@ -159,11 +159,15 @@ func (r *Report) messageMetrics() []string {
 }
 
 // plottedMetric returns the metric on the y axis of a sweep. That is the figure's metric if it has one. Otherwise it is
-// the first metric about liars or the membership that is above 0 in some run, or else the result of mainMetricOfWork.
+// the first metric of an observer, or the first metric about liars or the membership that is above 0 in some run, or
+// else the result of mainMetricOfWork.
 func (r *Report) plottedMetric(f Figure) sim.Metric {
 	d := r.design
 	if f.metric.Name != "" {
 		return f.metric
+	}
+	if observed := d.DefaultObserved(); len(observed) > 0 {
+		return observed[0]
 	}
 
 	names := liarMetrics()

@@ -39,7 +39,7 @@ func (r *Report) addSettingRows(t *text.Table) {
 		}
 
 		follows := r.followsSweep(s)
-		isParam := s.Owner == "protocol" || s.Owner == "membership"
+		isParam := s.Owner != "topology"
 		switch {
 		case follows && isParam:
 			values := scenario.SomeDistinct(r.valuesOf(s.Name))
@@ -109,7 +109,8 @@ func (r *Report) addRunRows(t *text.Table, shown []string) {
 	for _, f := range r.design.TypedFaults() {
 		t.Row("fault", f)
 	}
-	if counted := countedNodes(r.design); counted != "" {
+	isCounted := func(name string) bool { return !scenario.MetricNamed(name).IsObserved() } // observers see all nodes
+	if counted := countedNodes(r.design); counted != "" && slices.ContainsFunc(shown, isCounted) {
 		t.Row("counted", "only the "+counted)
 	}
 

@@ -114,7 +114,7 @@ func (r *Report) rowHeading(m sim.Metric, in scale) heading {
 		h.unit = strings.Replace(unit, "bytes", in.name, 1)
 	case in.name != "":
 		h.unit = in.name + " " + unit
-	case isRate || m.Unit == "time":
+	case isRate || m.Unit == "time" || hasUsersUnit(m):
 		h.unit = unit
 	}
 	return h

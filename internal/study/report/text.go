@@ -194,7 +194,7 @@ func (r *Report) headingUnit(m sim.Metric) string {
 		return "[" + name + "]"
 	}
 
-	if m.Unit == "time" || isRateUnit(m.Unit) {
+	if m.Unit == "time" || isRateUnit(m.Unit) || hasUsersUnit(m) {
 		return "[" + r.unitOf(m.Unit) + "]"
 	}
 	return ""

@@ -168,6 +168,13 @@ func (r *Report) unitOf(unit string) string {
 	return "s"
 }
 
+// hasUsersUnit reports whether a user has declared the metric with a unit that is not a word of its name. The names of
+// built-in metrics imply their units, and "time" is not a unit to show.
+func hasUsersUnit(m sim.Metric) bool {
+	isImplied := slices.Contains(strings.Split(m.Name, "_"), m.Unit)
+	return sim.IsUsersMetric(m.Base()) && m.Unit != "" && m.Unit != "time" && !isImplied
+}
+
 // isRateUnit reports whether a unit is per second or per hour.
 func isRateUnit(unit string) bool {
 	return strings.HasSuffix(unit, "/s") || strings.HasSuffix(unit, "/h")

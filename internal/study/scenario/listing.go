@@ -17,7 +17,7 @@ import (
 type Setting struct {
 	Name  string // the key of the setting; see Scenario.ColumnName
 	Value settings.Value
-	Owner string // "topology", "protocol" or "membership" if the setting is a parameter of one; else ""
+	Owner string // "topology", "protocol", "membership" or "observer" if the setting is a parameter of one; else ""
 
 	IsMinor bool // the text of a report omits the setting
 }
@@ -40,6 +40,7 @@ func (s *Scenario) listSettings(values Combination, setup *Setup) []Setting {
 
 	all = append(all, s.topologySettings(values, setup.Topology)...)
 	all = append(all, s.protocolSettings(values, setup.Protocol)...)
+	all = append(all, s.observerSettings(values, setup.Observers)...)
 	all = append(all, s.flagSettings(values, setup)...)
 	return append(all, s.runSettings(setup.Protocol.Info())...)
 }
@@ -89,7 +90,7 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 	firstOfMembership := len(protocol.Info().AllParams())
 
 	for _, used := range protocol.Settings() {
-		key := s.paramKey(used.Name)
+		key := s.protocolParamKey(used.Name)
 		given, isGiven := values[key]
 		if used.Name == "linger" && !isGiven {
 			continue // all protocols have linger, so it would fill a column of every table
@@ -104,7 +105,7 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 			Name:    key,
 			Value:   paramValue(declared[i], used.Value, given),
 			Owner:   owner,
-			IsMinor: !s.Params.Has(used.Name) && !s.ShowsAll,
+			IsMinor: !s.IsGivenParam(key) && !s.ShowsAll,
 		})
 	}
 	return all

@@ -9,11 +9,15 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
 
 // CanHave reports whether runs of the point can have a value of a metric.
 func (p Point) CanHave(m sim.Metric) bool {
+	if m.IsObserved() {
+		return len(p.Setup.Observers) > 0
+	}
 	return settings.Unmet(m.Needs(), "", &p.Setup.Network) == nil
 }
 
@@ -108,6 +112,11 @@ func lookupMetric(name string) (sim.Metric, error) {
 	hint := text.Suggest(name, names, "gossip help simulate-metrics lists the metrics")
 	if m, found := sim.LookupMetric(statisticEnding().ReplaceAllString(name, "")); found {
 		hint = statisticHint(m)
+	}
+	for _, o := range catalog.Observers() {
+		if full := o.Name + "_" + name; o.HasMetric(full) {
+			hint = "did you mean " + full + "?"
+		}
 	}
 	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
 }

@@ -131,6 +131,9 @@ func (w *Sweep) adaptationNotes() (notes []string) {
 	var remaining []param.Adaptation
 	for _, p := range w.Points {
 		remaining = append(remaining, p.Setup.Protocol.Adaptations()...)
+		for _, o := range p.Setup.Observers {
+			remaining = append(remaining, o.Values.Adaptations()...)
+		}
 	}
 
 	for len(remaining) > 0 {

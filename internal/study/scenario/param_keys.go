@@ -5,16 +5,20 @@ import (
 	"strings"
 
 	"gossip/internal/core/param"
+	"gossip/internal/plugin/catalog"
 )
 
-// This file keeps the parameters of users' protocols apart from the settings of gossip. Such a parameter may have any
-// name, because a later release may add a flag of that name.
+// This file keeps the parameters of users' protocols and observers apart from the settings of gossip. Such a parameter
+// may have any name, because a later release may add a flag of that name.
 //
-// Axis.Name, Setting.Name and the keys of a Combination are keys. The key of a user's parameter has userParamPrefix, so
-// no code can mistake it for a setting. All other keys are plain names. Output must show ColumnName or ShownName.
+// Axis.Name, Setting.Name and the keys of a Combination are keys. The key of a user's parameter has a prefix, so no
+// code can mistake it for a setting. All other keys are plain names. Output must show ColumnName or ShownName.
 
-// userParamPrefix has a period, which no name can have.
-const userParamPrefix = "protocol."
+// The prefixes have a period, which no name can have.
+const (
+	userParamPrefix     = "protocol."
+	observerParamPrefix = "observer."
+)
 
 // findUserParams notes the parameters that users' protocols in the sweep declare. It also gives each value of --param
 // the declared name, which may have hyphens.
@@ -32,16 +36,31 @@ func (s *Scenario) findUserParams() {
 	}
 }
 
-// paramKey returns the key of a parameter of a protocol or a membership.
+// paramKey returns the key for a name in --param. The parameter of an observer hides a built-in one of the same name.
 func (s *Scenario) paramKey(name string) string {
+	if isObserverParam(name) {
+		return observerParamPrefix + name
+	}
+	return s.protocolParamKey(name)
+}
+
+func isObserverParam(name string) bool {
+	observer, _ := catalog.ObserverWithParam(name)
+	return observer != ""
+}
+
+// protocolParamKey returns the key of a parameter of a protocol or a membership.
+func (s *Scenario) protocolParamKey(name string) string {
 	if param.Has(s.userParams, name) {
 		return userParamPrefix + name
 	}
 	return name
 }
 
-// ParamName returns the name under which a protocol or a membership declares the parameter with this key.
-func ParamName(key string) string { return strings.TrimPrefix(key, userParamPrefix) }
+// ParamName returns the full name of the parameter with this key.
+func ParamName(key string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(key, userParamPrefix), observerParamPrefix)
+}
 
 // IsGivenParam reports whether a key is that of a parameter that --param or the scenario file sets.
 func (s *Scenario) IsGivenParam(key string) bool {
@@ -74,7 +93,7 @@ func DistinctColumns(header, keys []string) []string {
 	distinct := slices.Clone(header)
 	for i, key := range keys {
 		others := slices.Concat(header[:i], header[i+1:])
-		if strings.HasPrefix(key, userParamPrefix) && slices.Contains(others, header[i]) {
+		if key != ParamName(key) && slices.Contains(others, header[i]) {
 			distinct[i] = key
 		}
 	}

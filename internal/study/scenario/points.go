@@ -39,7 +39,7 @@ func (p Point) spreads() bool { return p.Setup.Protocol.Info().SpreadsMessages()
 func (s *Scenario) newPoint(values Combination, inputs Setup) (Point, error) {
 	setup := &inputs
 	err := setup.fill(values, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setOrigin,
-		s.setFaults, s.setAmong, s.setWrites, s.checkFileWeights)
+		s.setFaults, s.setAmong, s.setWrites, s.setObservers, s.checkFileWeights)
 	if err != nil {
 		return Point{}, err
 	}

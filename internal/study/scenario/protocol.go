@@ -42,12 +42,14 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 	return nil
 }
 
-// ownParams returns the values of --param at a point. It leaves out the parameters that are meant for the other
-// protocols, memberships or points of the sweep.
+// ownParams returns the values of --param at a point. It leaves out the parameters that are meant for observers,
+// or for the other protocols, memberships or points of the sweep.
 func (s *Scenario) ownParams(values Combination, info gossip.ProtocolInfo, membership string) map[string]string {
 	params := make(map[string]string)
 	for _, given := range s.Params {
-		params[given.Name] = values[s.paramKey(given.Name)].Text
+		if !isObserverParam(given.Name) {
+			params[given.Name] = values[s.paramKey(given.Name)].Text
+		}
 	}
 
 	// Drop the parameters that only other protocols of the sweep have, and then those of other memberships.
@@ -200,56 +202,75 @@ func (s *Scenario) protocols() (rows []gossip.ProtocolInfo) {
 	return rows
 }
 
-// paramAxes returns an axis for each given parameter. Each must belong to a protocol or a membership of the sweep.
+// paramAxes returns an axis for each given parameter.
 func (s *Scenario) paramAxes() ([]Axis, error) {
 	if twice := s.Params.Repeated(); twice != "" {
 		return nil, problem.Usagef("--param: %s is given twice", twice).
 			WithHint(fmt.Sprintf("give several values at once: --param %s=A,B", twice))
 	}
 
-	protocols := s.protocols()
-	memberships := s.memberships()
 	var axes []Axis
 	for _, given := range s.Params {
-		// Find the protocol that declares the parameter. If none does, the first one serves for the error.
-		info := protocols[0]
-		hasParam := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
-		if i := slices.IndexFunc(protocols, hasParam); i >= 0 {
-			info = protocols[i]
+		newAxis := s.protocolParamAxis
+		if isObserverParam(given.Name) {
+			newAxis = s.observerParamAxis
 		}
 
-		declared := info.AllParams()
-		owner := "protocol " + info.Name
-		for _, m := range memberships {
-			declared = append(declared, m.FullParams()...)
-			if param.Has(m.FullParams(), given.Name) {
-				owner = "membership " + m.Name
-			}
-		}
-
-		i := param.Index(declared, given.Name)
-		if i < 0 {
-			// No protocol or membership has the parameter. Let the catalog write the error.
-			_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name,
-				map[string]string{given.Name: given.Value})
-			return nil, problem.AsUsage(err)
-		}
-
-		if declared[i].Unit == "percent" { // the values are parsed as whole numbers, so 10% must become 10
-			given.Value = strings.ReplaceAll(given.Value, "%", "")
-		}
-		axis, err := NewAxis(s.paramKey(given.Name), given.Value, settings.ParamDomain(declared[i]))
+		axis, err := newAxis(given)
 		if err != nil {
-			name := s.AsTyped(given.Name)
-			return nil, problem.Usagef("--param %s: %v", name, err).
-				WithHint(name + " of " + owner + " is " + declared[i].Bounds())
-		}
-		if declared[i].Unit == "percent" {
-			axis.same = samePercentage
+			return nil, err
 		}
 		axes = append(axes, axis)
 	}
 	return axes, nil
+}
+
+// protocolParamAxis returns the axis for a given parameter. It must belong to a protocol or a membership of the sweep.
+func (s *Scenario) protocolParamAxis(given param.Setting) (Axis, error) {
+	protocols := s.protocols()
+	memberships := s.memberships()
+
+	// Find the protocol that declares the parameter. If none does, the first one serves for the error.
+	info := protocols[0]
+	hasParam := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
+	if i := slices.IndexFunc(protocols, hasParam); i >= 0 {
+		info = protocols[i]
+	}
+
+	declared := info.AllParams()
+	owner := "protocol " + info.Name
+	for _, m := range memberships {
+		declared = append(declared, m.FullParams()...)
+		if param.Has(m.FullParams(), given.Name) {
+			owner = "membership " + m.Name
+		}
+	}
+
+	i := param.Index(declared, given.Name)
+	if i < 0 {
+		// No protocol or membership has the parameter. Let the catalog write the error.
+		_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name, map[string]string{given.Name: given.Value})
+		return Axis{}, problem.AsUsage(err)
+	}
+	return s.paramAxis(given, declared[i], owner)
+}
+
+// paramAxis reads the values of a given parameter. owner names what declares it, as in "protocol rumor".
+func (s *Scenario) paramAxis(given param.Setting, declared param.Param, owner string) (Axis, error) {
+	if declared.Unit == "percent" { // the values are parsed as whole numbers, so 10% must become 10
+		given.Value = strings.ReplaceAll(given.Value, "%", "")
+	}
+
+	axis, err := NewAxis(s.paramKey(given.Name), given.Value, settings.ParamDomain(declared))
+	if err != nil {
+		name := s.AsTyped(given.Name)
+		return axis, problem.Usagef("--param %s: %v", name, err).
+			WithHint(name + " of " + owner + " is " + declared.Bounds())
+	}
+	if declared.Unit == "percent" {
+		axis.same = samePercentage
+	}
+	return axis, nil
 }
 
 // samePercentage compares the values of a parameter in percent, whose percent sign is optional.

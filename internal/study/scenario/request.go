@@ -37,6 +37,9 @@ func (w *Sweep) setRequests() (err error) {
 	}
 
 	requested := w.namedMetrics()
+	if err := w.checkObserved(requested...); err != nil {
+		return err
+	}
 	if s.HasRows() {
 		if w.RowMetrics, err = w.chooseRowMetrics(requested); err != nil {
 			return err
@@ -50,11 +53,12 @@ func (w *Sweep) setRequests() (err error) {
 		requested = appendNew(requested, sim.Metrics()...)
 	}
 	requested = appendNew(slices.Clip(requested), w.listingMetrics()...)
+	requested = appendNew(requested, w.DefaultObserved()...)
 
 	for _, p := range w.Points {
 		p.Setup.Request = w.requestOf(p, requested, s.Per)
 	}
-	return nil
+	return w.checkObserverParams(requested)
 }
 
 // RequestCurves makes the runs record some metrics over time for a plot. The results get no rows from that.
@@ -77,6 +81,9 @@ func (w *Sweep) RequestCurves(metrics []sim.Metric) error {
 func (w *Sweep) requestOf(p Point, metrics []sim.Metric, per sim.Per) sim.Request {
 	possible := slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return !p.CanHave(m) })
 	q := sim.Request{Metrics: possible, Per: per}
+	if slices.ContainsFunc(possible, sim.Metric.IsObserved) {
+		q.Observers = p.Setup.Observers
+	}
 	q.MinTick = w.minTick(p, q)
 	return q
 }
@@ -220,8 +227,9 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 		names = append(names, "degree", "sent_bytes")
 	}
 
+	metrics = w.DefaultObserved()
 	for _, name := range names {
-		metrics = append(metrics, MetricNamed(name))
+		metrics = appendNew(metrics, MetricNamed(name))
 	}
 	if len(w.withRows(slices.Clone(metrics))) == 0 { // the nodes have neither work nor a membership
 		return []sim.Metric{MetricNamed("messages")}

@@ -45,6 +45,7 @@ type Scenario struct {
 	graphs       *Graphs // the cache of graphs, which other scenarios may share
 	network      networkInputs
 	origins      map[string]int // the node ID for each value of --from, if the flag has node names
+	isInternal   bool           // a command makes the runs for its own use, so they measure no observer by default
 	merging      bool           // shards are being merged: the runs exist already, so no file is read
 }
 

@@ -21,6 +21,9 @@ type Setup struct {
 	Request  sim.Request  // what the runs measure on request
 	Graphs   *Graphs      // the cache of graphs that runs share; if nil, each run makes its own graph
 
+	// Observers are the user's observers, whether or not the Request needs them. It is empty if they cannot apply.
+	Observers []sim.Observer
+
 	among     among
 	placement netmodel.Placement // assigns the nodes to the rows of the latency matrix
 }

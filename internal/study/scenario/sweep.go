@@ -44,10 +44,15 @@ type Sweep struct {
 	ParamWarnings    []string // the notes on values that the real system refuses
 }
 
-// Parse makes the sweep of the arguments of gossip simulate.
-func Parse(words ...string) (*Sweep, error) { return Simulation().parse(words) }
+// Parse makes the sweep of the arguments of gossip simulate. It is for commands that evaluate the runs themselves, so
+// these measure only the observers whose metrics the arguments name.
+func Parse(words ...string) (*Sweep, error) {
+	s := Simulation()
+	s.isInternal = true
+	return s.parse(words)
+}
 
-// ParseFor is Parse for simulate or run. graphs is a cache that several sweeps share, or nil.
+// ParseFor makes the same sweep as the command simulate or run. graphs is a cache that several sweeps share, or nil.
 func ParseFor(c settings.Command, graphs *Graphs, words ...string) (*Sweep, error) {
 	s := New(pflag.NewFlagSet(c.String(), pflag.ContinueOnError), c)
 	s.graphs = cmp.Or(graphs, s.graphs)
@@ -60,6 +65,7 @@ func (w *Sweep) Variant(words ...string) (*Sweep, error) {
 	s := Simulation()
 	s.network.Matrix = w.Scenario.network.Matrix
 	s.graphs = w.Scenario.graphs
+	s.isInternal = w.Scenario.isInternal
 	return s.parse(words)
 }
 
