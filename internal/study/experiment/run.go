@@ -183,6 +183,12 @@ type Inspector func(trace.Record, *sim.Worker)
 
 // Trace sets up the first run. The returned function makes the run and writes its trace.
 func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
+	return d.TraceWithResult(new(sim.Result), inspectors...)
+}
+
+// TraceWithResult is like Trace, but the returned function also stores the result of the run.
+func (d *Design) TraceWithResult(result *sim.Result, inspectors ...Inspector) (
+	write func(context.Context, io.Writer) error, err error) {
 	setup := d.Points[0].Setup
 	cfg, err := setup.Config(d.Scenario.Seed.Value)
 	if err != nil {
@@ -203,7 +209,7 @@ func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.
 			}
 		})
 
-		result, err := worker.Run(ctx, cfg)
+		*result, err = worker.Run(ctx, cfg)
 		if err != nil {
 			return err
 		}

@@ -132,7 +132,7 @@ func withPreset(settings url.Values, name string) url.Values {
 		return withoutPreset(settings)
 	}
 
-	changed := without(settings, "protocol", "membership", "param", "relays", "fault", "topology")
+	changed := without(withOnlyParams(settings, nil), "protocol", "membership", "relays", "fault", "topology")
 	changed = without(changed, graphFlags()...)
 	changed.Set("preset", name)
 	preset := presetOf(changed)
@@ -181,7 +181,7 @@ func withProtocol(settings url.Values, name string) url.Values {
 	delete(changed, "relays")
 
 	if _, err := protocolFor(changed, givenParams(changed)); err != nil {
-		changed = withMembershipFlag(without(changed, "param"), catalog.Static)
+		changed = withMembershipFlag(withOnlyParams(changed, nil), catalog.Static)
 	}
 	return changed
 }
@@ -193,7 +193,7 @@ func withMembership(settings url.Values, name string) url.Values {
 	changed := withOnlyParams(settings, protocol.AllParams())
 	changed = withMembershipFlag(changed, name)
 	if _, err := protocolFor(changed, nil); err != nil {
-		changed = without(changed, "param", "relays")
+		changed = without(withOnlyParams(changed, nil), "relays")
 		changed = with(changed, "protocol", catalog.DefaultPeriodicProtocol)
 	}
 

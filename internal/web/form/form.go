@@ -78,7 +78,7 @@ func Describe(settings url.Values) (Form, error) {
 	if !hasMessages(d.setup) { // the protocol has nothing to do, so the membership comes first
 		groups = []Group{membership, network, protocol}
 	}
-	groups = append(groups, d.messagesGroup(), d.comparisonGroup())
+	groups = slices.Concat(groups, []Group{d.messagesGroup()}, d.observerGroups(), []Group{d.comparisonGroup()})
 
 	return Form{
 		Groups:   groups,

@@ -24,7 +24,13 @@ const maxMainParams = 2
 // paramControls returns the controls for the parameters that apply to the run. The controls in main are always shown,
 // and the controls in more are shown on request. prefix is removed from the names of the parameters in the labels.
 func (d describer) paramControls(params []param.Param, prefix string) (main, more []Control) {
-	current := param.ByName(d.setup.Protocol.Settings())
+	return d.controlsWithValues(params, prefix, d.setup.Protocol.Settings())
+}
+
+// controlsWithValues is paramControls for parameters whose current values are given.
+func (d describer) controlsWithValues(params []param.Param, prefix string, values []param.Setting) (
+	main, more []Control) {
+	current := param.ByName(values)
 	for _, p := range params {
 		value, applies := current[p.Name]
 		if !applies {
@@ -112,6 +118,11 @@ func choiceDoc(p param.Param, v int64) string {
 // gossip.Pairing.
 func (d describer) accepts(p param.Param, v int64) bool {
 	changed := withParam(d.settings, p.Name, p.Format(v))
+	if isOfObserver(p.Name) {
+		_, err := observerValues(givenParams(changed))
+		return err == nil
+	}
+
 	protocol, err := protocolFor(changed, givenParams(changed))
 	if err != nil || protocol.Pairing() != d.setup.Protocol.Pairing() {
 		return false
@@ -126,6 +137,9 @@ func (d describer) accepts(p param.Param, v int64) bool {
 // protocolFor builds the protocol of the first run from the given parameters and the parameters of its preset.
 func protocolFor(settings url.Values, given map[string]string) (*gossip.Protocol, error) {
 	membership, protocol := membershipOf(settings), protocolOf(settings)
+	given = maps.Clone(given)
+	maps.DeleteFunc(given, func(name, _ string) bool { return isOfObserver(name) })
+
 	use := scenario.PresetUse{Preset: presetOf(settings)}
 	return catalog.NewProtocolOver(membership, protocol, use.AddParams(membership, protocol, given))
 }
@@ -161,14 +175,25 @@ func withParam(settings url.Values, name, value string) url.Values {
 		}
 	}
 
-	// To find the default, build the protocol without the parameter.
 	delete(given, name)
-	protocol, err := protocolFor(settings, given)
-	isDefault := err == nil && param.ByName(protocol.Settings())[name] == value
-	if !isDefault {
+	if byDefault, isValid := defaultOf(settings, given, name); !isValid || byDefault != value {
 		given[name] = value
 	}
 	return withParams(settings, given)
+}
+
+// defaultOf returns the value of a parameter that is not among the given ones. isValid is false if these are invalid.
+func defaultOf(settings url.Values, given map[string]string, name string) (value string, isValid bool) {
+	if isOfObserver(name) {
+		values, err := observerValues(given)
+		return values[name], err == nil
+	}
+
+	protocol, err := protocolFor(settings, given)
+	if err != nil {
+		return "", false
+	}
+	return param.ByName(protocol.Settings())[name], true
 }
 
 // declaredParams returns the parameters of the protocol and of the membership of the first run.
@@ -178,9 +203,9 @@ func declaredParams(settings url.Values) []param.Param {
 	return append(protocol.AllParams(), membership.FullParams()...)
 }
 
-// withOnlyParams removes all parameters of the first run but the kept ones.
+// withOnlyParams removes all parameters of the first run but the kept ones, and those of observers, which suit any run.
 func withOnlyParams(settings url.Values, kept []param.Param) url.Values {
 	given := givenParams(settings)
-	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(kept, name) })
+	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(kept, name) && !isOfObserver(name) })
 	return withParams(settings, given)
 }

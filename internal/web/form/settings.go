@@ -39,6 +39,7 @@ func Sides(settings url.Values) []url.Values {
 
 	right := maps.Clone(left)
 	maps.Copy(right, overrides)
+	dropObserverParams(right)
 	return []url.Values{left, right}
 }
 

@@ -34,6 +34,8 @@ type Recording struct {
 
 	Faults []simulatedFault `json:"fault_spans,omitempty"` // set only by Simulate
 
+	Observed []observedMetric `json:"observed,omitempty"` // set only by Simulate
+
 	Packets    Packets    `json:"packets"`
 	Deliveries Deliveries `json:"deliveries"`
 	Changes    Changes    `json:"changes"`

@@ -73,7 +73,8 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	for _, each := range inspectors {
 		functions = append(functions, each.inspect)
 	}
-	write, err := design.Trace(functions...)
+	var result sim.Result
+	write, err := design.TraceWithResult(&result, functions...)
 	if err != nil {
 		return nil, err
 	}
@@ -98,6 +99,7 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	for _, each := range inspectors {
 		each.addTo(recording)
 	}
+	recording.Observed = observedMetrics(setup.Request, &result)
 	notes := slices.Concat(
 		design.NetworkNotes, design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)
 	recording.AddNotes(notes...)

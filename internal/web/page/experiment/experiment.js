@@ -152,7 +152,8 @@ class Experiment {
   #addGroup({ name, title }) {
     const isNetwork = name === 'network';
     const group = new Group(name, title, ...isNetwork ? [this.graphButton] : []);
-    group.box.open = this.groups.size < openAtFirst || name !== 'protocol' && this.page.settings.has(name);
+    const isGiven = name !== 'protocol' && this.page.settings.has(name);
+    group.box.open = this.groups.size < openAtFirst || isGiven || name.startsWith('observer-');
     this.groups.set(name, group);
     this.list.append(group.box, ...isNetwork ? [this.faults.group.box] : []);
     return group;

@@ -6,6 +6,7 @@ import { ascending, countUntil } from '../base/search.js';
 import { amount, number } from '../base/words.js';
 import { range } from '../run/recording.js';
 import { Chart, cssColor } from '../stage/charts.js';
+import { observedMetrics, writeObserved } from '../stage/observed.js';
 
 /** @typedef {import('./luck.js').Outcome} Outcome */
 /** @typedef {import('../stage/side.js').Side} Side */
@@ -57,7 +58,10 @@ function valuesOf(outcomes, name) {
 export function variedMetrics(series) {
   const all = series.flatMap(({ outcomes }) => outcomes);
   const kinds = (/** @type {Metric} */ { name }) => Math.min(2, new Set(valuesOf(all, name)).size);
-  return metrics.filter(kinds).sort((a, b) => kinds(b) - kinds(a));
+  /** @type {Metric[]} */
+  const observed = observedMetrics(series.map(({ side }) => side)).map(({ name, label, unit }) =>
+    ({ name, label, write: (value, side) => writeObserved(value, unit, side) }));
+  return [...observed, ...metrics].filter(kinds).sort((a, b) => kinds(b) - kinds(a));
 }
 
 /**

@@ -4,6 +4,7 @@ import { element } from '../base/dom.js';
 import { countUntil } from '../base/search.js';
 import { amount, number, setText } from '../base/words.js';
 import { kinds } from '../run/recording.js';
+import { observedMetrics, observedValue, writeObserved } from './observed.js';
 
 /** @typedef {import('./side.js').Side} Side */
 /** @typedef {import('../run/judged.js').JudgedRecording} Recording */
@@ -103,7 +104,7 @@ export class MetricsTable {
     this.#cells = [];
     this.#sides = sides;
     const hasControls = sides.some(({ recording }) => has.controlPackets(/** @type {Recording} */ (recording)));
-    this.table.tBodies[0].replaceChildren(...rows.map((row) => {
+    this.table.tBodies[0].replaceChildren(...[...rows, ...observedRows(sides)].map((row) => {
       const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
       const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
       const isShown = cells.some(applies);
@@ -120,6 +121,20 @@ export class MetricsTable {
     this.#cells.forEach(({ row, side, cell }) => setText(cell, row.value(side)));
     setText(this.#remark, remarkOn(this.#sides));
   }
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {Row[]} a row for each metric of the user's observers
+ */
+function observedRows(sides) {
+  return observedMetrics(sides).map(({ name, label, doc, unit }) => ({
+    label: `${label} at the end`, explanation: `${doc} (${name})`, applies: () => true,
+    value: (side) => {
+      const value = observedValue(side, name);
+      return value === null ? none : writeObserved(value, unit, side);
+    },
+  }));
 }
 
 /**
