@@ -50,6 +50,7 @@ func (r *reader) save(s step) {
 		require.NoError(r, err, s.file)
 		require.Equal(r, string(formatted), content, "%s is formatted", s.file)
 	}
+	require.NoError(r, os.MkdirAll(filepath.Dir(path), 0o755))
 	require.NoError(r, os.WriteFile(path, []byte(content), 0o644))
 }
 
