@@ -29,6 +29,9 @@ type Program struct {
 	// Protocols are offered by --protocol.
 	Protocols []protocol.Protocol
 
+	// Memberships are offered by --membership. Their Behaviors must implement protocol.Viewer.
+	Memberships []protocol.Protocol
+
 	// Observers add metrics to all simulations.
 	Observers []protocol.Observer
 }
@@ -40,6 +43,9 @@ func (p Program) Main() {
 	}
 
 	replaced, err := addProtocols(p.Protocols)
+	if err == nil {
+		replaced, err = addMemberships(p.Memberships, replaced)
+	}
 	if err == nil {
 		err = addObservers(p.Observers)
 	}

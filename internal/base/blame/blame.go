@@ -21,6 +21,9 @@ import (
 
 // Panic returns the error for the result of recover. It must be called from the deferred function.
 func Panic(protocolName string, cause any) *problem.Error {
+	if mistake, isBlamed := cause.(Mistake); isBlamed {
+		return mistake.Err
+	}
 	return &problem.Error{Text: fmt.Sprintf("protocol %s panicked: %v", protocolName, cause), Hint: PlaceOfPanic()}
 }
 

@@ -95,7 +95,7 @@ type NodeConfig struct {
 	Examples *dataset.Share // the node's share of the data, if the protocol learns; nil means no data
 }
 
-// maxAddedActions limits the actions of one Step in a protocol that a user has added (ProtocolInfo.IsAdded). Such a
+// maxAddedActions limits the actions of one Step with a user's code (Protocol.HasUsersCode). Such a
 // Step may have one action per node of the network, plus maxAddedActions. The limit stops an endless loop before the
 // packets fill the memory.
 const maxAddedActions = 1 << 21
@@ -133,7 +133,7 @@ func NewArena(cfg ArenaConfig) (*Arena, error) {
 		newMembership: membership.New,
 		maxActions:    math.MaxInt,
 	}
-	if p.info.IsAdded {
+	if p.HasUsersCode() {
 		a.maxActions = cfg.MaxNodes + maxAddedActions
 	}
 	return a, nil

@@ -19,6 +19,22 @@ func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body an
 	e.SendPacket(to, &Packet{Kind: kind, Control: content})
 }
 
+// SendDeclared sends a packet of a user's membership, whose kind was made from p.Kind. It panics like Env.Send.
+func (e MemberEnv) SendDeclared(to NodeID, kind *PacketKind, p protocol.Packet, isDatagram bool) {
+	hasDeclaredBody := p.Body == nil
+	if kind.IsBody != nil {
+		hasDeclaredBody = kind.IsBody(p.Body)
+	}
+	if p.Notices != nil || !hasDeclaredBody {
+		panic(wrongContent(p))
+	}
+
+	sent := e.addPacket(to)
+	sent.Kind = kind
+	sent.Control = NewMemberContent(MemberPacket{Datagram: isDatagram})
+	sent.Control.Body = p.Body
+}
+
 // NewMemberContent returns the content of a packet of a membership, which several packets may share.
 func NewMemberContent(p MemberPacket) *Control {
 	both := new(struct { // one allocation instead of two
@@ -77,3 +93,6 @@ func (e MemberEnv) IsFounder(id NodeID) bool {
 	founders := e.arena.cfg.Founders
 	return founders == 0 || int(id) <= founders
 }
+
+// LargestID returns the largest ID that a node of the network can have.
+func (e MemberEnv) LargestID() NodeID { return NodeID(e.arena.cfg.MaxNodes) }

@@ -95,6 +95,8 @@ type MembershipInfo struct {
 
 	// Prepare derives the setup from the parameters. It is nil if the peers are fixed.
 	Prepare func(param.Values) (MembershipSetup, error)
+
+	IsAdded bool // a user has added the membership, so drivers check it for mistakes
 }
 
 // NameTable says what parameters are called in some real systems.
@@ -136,7 +138,7 @@ type MembershipSetup struct {
 	// HasLargePackets says that the packets of the real system are not limited to the size of a datagram.
 	HasLargePackets bool
 
-	// SettlePeriods is the number of periods that the membership's statistics need to converge; 0 if it keeps none.
+	// SettlePeriods is the number of periods that the membership needs to converge; 0 if it has no such need.
 	SettlePeriods int
 
 	// LongestDetection, unless nil, returns how many periods a node may need to declare a crashed member dead, in
@@ -188,7 +190,10 @@ func (m MembershipInfo) FullParams() []param.Param {
 			}
 		}
 
-		// The membership's Adapt function still looks parameters up by their short names.
+		// The membership's functions still look parameters up by their short names.
+		if from := p.DefaultFrom; from != nil {
+			p.DefaultFrom = func(v param.Values) (text, reason string) { return from(v.Under(m.prefix())) }
+		}
 		if adapt := p.Adapt; adapt != nil {
 			p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
 				return adapt(v.Under(m.prefix()), isGiven)

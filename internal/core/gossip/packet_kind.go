@@ -16,8 +16,8 @@ type PacketKind struct {
 	Role    protocol.Role
 	Term    string // the name for users, see Label; "" means the verb
 
-	// Declared is the declaration that this kind was made from. It is nil for the kinds of the core and of memberships,
-	// and for Extension.InnerKinds.
+	// Declared is the declaration that this kind was made from. It is nil for the kinds of the core and of built-in
+	// memberships, and for Extension.InnerKinds.
 	Declared *protocol.Kind
 
 	// Parse decodes a body from the network, and does not keep the slice. It is required with BodyContent. It is
@@ -26,6 +26,10 @@ type PacketKind struct {
 
 	// IsBody reports whether a value has the type of Declared.Body.
 	IsBody func(any) bool
+
+	// AppendIDs appends the nodes that a body names to ids, in no fixed order and with repetitions. A real node sends
+	// their addresses with the packet. It is set only for the kinds of users' memberships whose body can have a NodeID.
+	AppendIDs func(ids []NodeID, body any) []NodeID
 
 	// Phase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
 	Phase RoundPhase

@@ -101,6 +101,9 @@ func (p *Protocol) Info() ProtocolInfo { return p.info }
 // Membership returns the description of the membership.
 func (p *Protocol) Membership() MembershipInfo { return p.membership }
 
+// HasUsersCode reports whether a user has added the protocol or the membership.
+func (p *Protocol) HasUsersCode() bool { return p.info.IsAdded || p.membership.IsAdded }
+
 // Params returns the parameters of the protocol, and then those of the membership with their full names.
 func (p *Protocol) Params() []param.Param {
 	return append(p.info.AllParams(), p.membership.FullParams()...)
@@ -208,7 +211,7 @@ func (p *Protocol) SettlePeriods() int {
 
 // DependsOnWarmup reports whether the membership keeps statistics that need time to converge, such as the mean time
 // between two heartbeats.
-func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 }
+func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 && !p.membership.IsAdded }
 
 // LongestDetection calls MembershipSetup.LongestDetection, or returns 0 if that function is nil.
 func (p *Protocol) LongestDetection(nodes int) (periods float64) {

@@ -36,6 +36,9 @@ func ownTimer(t Timer) Timer {
 	return t
 }
 
+// MembershipTimer returns the core's number for a timer of a user's membership, which numbers its timers from 0.
+func MembershipTimer(t Timer) Timer { return FirstMembershipTimer + ownTimer(t) }
+
 // SetTimer is like Env.SetTimer, but also accepts the timers of the membership and the core.
 func (e InnerEnv) SetTimer(t Timer, at time.Duration) {
 	a := e.node().addAction(SetTimer, 0)

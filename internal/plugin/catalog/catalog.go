@@ -3,6 +3,7 @@ package catalog
 import (
 	"slices"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/declare"
 	"gossip/internal/plugin/membership/hyparview"
@@ -54,19 +55,30 @@ func Add(row gossip.ProtocolInfo) {
 	}
 }
 
-// HasAdded reports whether the program has a user's protocol.
+// HasAdded reports whether the program has a user's protocol or membership.
 func HasAdded() bool {
-	return slices.ContainsFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.IsAdded })
+	return slices.ContainsFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.IsAdded }) ||
+		slices.ContainsFunc(memberships, func(m gossip.MembershipInfo) bool { return m.IsAdded })
 }
 
-// Memberships returns all memberships, in the order in which the help lists them.
-func Memberships() []gossip.MembershipInfo {
-	return []gossip.MembershipInfo{
-		static,
-		sampling.Membership,
-		hyparview.Membership,
-		swim.Membership,
-		phi.Membership,
+// Memberships returns all memberships, in the order in which the help lists them. The caller must not change the list.
+func Memberships() []gossip.MembershipInfo { return memberships }
+
+var memberships = []gossip.MembershipInfo{
+	static,
+	sampling.Membership,
+	hyparview.Membership,
+	swim.Membership,
+	phi.Membership,
+}
+
+// AddMembership is like Add, for a user's membership.
+func AddMembership(row gossip.MembershipInfo) {
+	i := slices.IndexFunc(memberships, func(m gossip.MembershipInfo) bool { return text.SameName(m.Name, row.Name) })
+	if i >= 0 {
+		memberships[i] = row
+	} else {
+		memberships = append(memberships, row)
 	}
 }
 

@@ -20,10 +20,8 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 		return row, err
 	}
 
-	for _, kind := range row.Packets {
-		if slices.Contains(wire.ReservedVerbs(), kind.Verb) {
-			return row, fmt.Errorf("protocol %q: kind %q: clients use the Verb %s; omit it", p.Name, kind, kind.Verb)
-		}
+	if err := checkVerbs(row.Packets); err != nil {
+		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
 	}
 
 	for _, m := range row.Metrics {
@@ -35,4 +33,30 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 		}
 	}
 	return row, nil
+}
+
+// DeclareMembership is like DeclareProtocol, for a user's membership.
+func DeclareMembership(p protocol.Protocol) (gossip.MembershipInfo, error) {
+	row, err := declare.AddedMembership(p)
+	if err != nil {
+		return row, err
+	}
+
+	if p.Name == catalog.Static {
+		return row, fmt.Errorf("membership %q: this name stands for fixed peers; choose another", p.Name)
+	}
+	if err := checkVerbs(row.Packets); err != nil {
+		return row, fmt.Errorf("membership %q: %w", p.Name, err)
+	}
+	return row, nil
+}
+
+// checkVerbs refuses a kind that has the verb of a client's request.
+func checkVerbs(kinds []*gossip.PacketKind) error {
+	for _, kind := range kinds {
+		if slices.Contains(wire.ReservedVerbs(), kind.Verb) {
+			return fmt.Errorf("kind %q: clients use the Verb %s; omit it", kind, kind.Verb)
+		}
+	}
+	return nil
 }

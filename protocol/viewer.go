@@ -1,0 +1,27 @@
+package protocol
+
+// Viewer is the Behavior of a membership: a protocol that chooses the peers of another protocol. Declare it as a
+// [Protocol], and list that in cli.Program.Memberships.
+//
+// A membership gets only the events Start, Receive, TimerFired and LinkChanged. It sends packets with a body or without
+// content, and never messages or notices. Its Env.Peers never change, and are its first contacts: the node's neighbors
+// in the topology, the seeds if the node joins later, or all nodes if it restarts. Env.Contacts draws from them.
+//
+// A node may send to the nodes that it has heard of since its start, and may have them in its view. These are its first
+// contacts, the senders of the membership's packets, and every [NodeID] in the bodies of these packets that the sender
+// had heard of. Real nodes send the addresses along, and keep them. An ID of another type, such as int, has no address.
+//
+// If the membership is Periodic, views may be one-sided, and only Periodic protocols run over it. Its packets are
+// datagrams, which can be lost without notice. Otherwise views must become mutual, and all protocols run over it. Its
+// packets then arrive in order, and the links to the view stay open.
+//
+// LinkChanged is called with WentDown if the link to any node breaks, or cannot be opened. The next packet to that node
+// tries a new link. A node that leaves says nothing, so that it looks like one that has crashed.
+//
+// Setup.Interval is the period by which the membership's load is measured, and 1 s by default. Setup.Settle is the
+// default of --settle, rounded up to whole periods. Without it, a simulation warms up for ten periods.
+type Viewer interface {
+	// View returns the peers of the protocol: other nodes, each once, in any order. It is called after each event of
+	// the membership, and must not change anything. The caller neither keeps nor changes the list.
+	View() []NodeID
+}
