@@ -79,7 +79,7 @@ func (s *simulation) stuck() bool {
 func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
 	// A user's protocol may not implement Active. If it is endless and no node has been seen active, all nodes count
 	// as active.
-	areAllActive := s.guard != nil && s.active.endless && !s.guard.hasSeenActive
+	areAllActive := s.guard != nil && !s.guard.skipsProtocol && s.active.endless && !s.guard.hasSeenActive
 
 	for i := range s.nodes {
 		node := &s.nodes[i]

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/base/blame"
@@ -13,14 +14,15 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// guard looks for the mistakes of a user's protocol during a run. Runs of built-in protocols have no guard.
+// guard looks for the mistakes of a user's protocol or membership during a run. Other runs have no guard.
 type guard struct {
 	sim      *simulation
 	watchdog blame.Watchdog
-	kinds    []*gossip.PacketKind // the kinds of packets that the protocol declares
+	kinds    []*gossip.PacketKind // the kinds of packets that the protocol and the membership declare
 	sent     []int                // the number of packets sent of each kind in kinds
 	samples  []sample             // the packets that checkSamples has yet to check
 
+	skipsProtocol bool // the protocol is built in, so only the membership is checked
 	hasSeenActive bool // a node was active after a delivery, which shows that the protocol implements Active
 
 	// A step counts as one unit of work, and so does each of its actions. maxWork limits the work at one instant, the
@@ -45,12 +47,15 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 	nodes := float64(cfg.Graph.Len())
 	workPerMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
 	messages := float64(1 + len(cfg.Messages) + len(cfg.Writes))
+	kinds := slices.Concat(info.Packets, cfg.Protocol.Membership().Packets)
 	s.guard = &guard{
 		sim:      s,
-		watchdog: blame.Watchdog{ProtocolName: info.Name, Limit: maxCallTime},
-		kinds:    info.Packets,
-		sent:     make([]int, len(info.Packets)),
+		watchdog: blame.Watchdog{ProtocolName: info.Name, MembershipName: cfg.Protocol.Membership().Name, Limit: maxCallTime},
+		kinds:    kinds,
+		sent:     make([]int, len(kinds)),
 		maxWork:  1e6 + 1000*nodes + workPerMessage*messages,
+
+		skipsProtocol: isOnlyMembershipAdded(cfg.Protocol),
 	}
 
 	return s.guard.watchdog.Run(ctx, func() (err error) {
@@ -60,7 +65,7 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 				s.guard = nil
 			case mistake: // the guard has ended the run
 				err = cause.err
-			default: // the protocol has panicked
+			default: // the protocol or the membership has panicked
 				err = situationalError{blame.Panic(info.Name, cause)}
 			}
 		}()
@@ -83,21 +88,42 @@ func (g *guard) errorf(format string, args ...any) *problem.Error {
 // finds one.
 func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 	g.watchdog.Progress()
+
+	var err error
+	if members := g.sim.members.guard; members != nil {
+		actions, err = members.checkStep(i, actions)
+	}
+	if err == nil && !g.skipsProtocol {
+		err = g.checkStep(i, actions)
+	}
+	if err != nil {
+		panic(mistake{err})
+	}
+}
+
+// checkStep checks the actions of the protocol in one step of the node with index i.
+func (g *guard) checkStep(i uint32, actions []gossip.Action) error {
 	for k := range actions {
 		if err := g.checkAction(i, &actions[k]); err != nil {
-			panic(mistake{err})
+			return err
 		}
 	}
-	if err := g.checkWork(float64(1 + len(actions))); err != nil {
-		panic(mistake{err})
+	return g.checkWork(float64(1 + len(actions)))
+}
+
+// A timer takes a time since the Unix epoch. A time before longAgo must be a delay that was passed by mistake.
+const longAgo = epochStart / 2
+
+// pastTimerError is the error for a timer that was set to a time before longAgo. culprit is such as "protocol mine".
+func pastTimerError(culprit string, timer gossip.Timer, at time.Duration) error {
+	return &problem.Error{
+		Text: fmt.Sprintf("%s sets timer %d to %v after the Unix epoch, which has long passed", culprit, timer, at),
+		Hint: "a timer takes a time, not a delay: add e.Now()",
 	}
 }
 
 // checkAction checks one action of the node with index i, and notes it if it is a delivery.
 func (g *guard) checkAction(i uint32, a *gossip.Action) error {
-	// A timer takes a time since the Unix epoch. A time before longAgo must be a delay that was passed by mistake.
-	const longAgo = epochStart / 2
-
 	switch {
 	case a.Kind == gossip.Deliver:
 		g.idleWork = 0
@@ -108,8 +134,7 @@ func (g *guard) checkAction(i uint32, a *gossip.Action) error {
 	case a.Kind == gossip.Send:
 		return g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
 	case a.Kind == gossip.SetTimer && a.At < longAgo:
-		return g.errorf("sets timer %d to %v after the Unix epoch, which has long passed", a.Timer, a.At).
-			WithHint("a timer takes a time, not a delay: add e.Now()")
+		return pastTimerError("protocol "+g.watchdog.ProtocolName, a.Timer, a.At)
 	}
 	return nil
 }

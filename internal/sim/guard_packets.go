@@ -5,6 +5,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/declare"
@@ -28,10 +29,17 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, which is not its peer",
 			p.Kind, from, to).WithHint("a node has links only to Env.Peers, and from is 0 at the origin of a message")}
 	}
+	if p.Kind.OfMembership() { // a user's membership has its own checks, so this one is built in
+		return nil
+	}
+	return g.checkContent(p)
+}
 
+// checkContent checks that the content of a packet survives the wire, and remembers it for checkSamples.
+func (g *guard) checkContent(p *gossip.Packet) error {
 	k := slices.Index(g.kinds, p.Kind)
 	if k < 0 || p.Control == nil {
-		return nil // the packet has no content that the protocol defines
+		return nil // the packet has no content that a user defines
 	}
 
 	// Check the content of the first packets of each kind, and then only at intervals.
@@ -42,7 +50,7 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 	}
 
 	if err := declare.CheckContent(*p); err != nil {
-		return g.errorf("sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
+		return g.errorAbout(p.Kind, "sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
 			WithHint("see go doc gossip/protocol Kind")
 	}
 	g.samples = append(g.samples, sample{packet: *p, hash: hashOfLine(*p)})
@@ -57,12 +65,20 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 func (g *guard) checkSamples() error {
 	for _, s := range g.samples {
 		if hashOfLine(s.packet) != s.hash {
-			return g.errorf("changes a packet of kind %s after it was sent", s.packet.Kind).
+			return g.errorAbout(s.packet.Kind, "changes a packet of kind %s after it was sent", s.packet.Kind).
 				WithHint("simulated nodes share packets; copy a slice or map before you send, sort or reuse it")
 		}
 	}
 	g.samples = g.samples[:0]
 	return nil
+}
+
+// errorAbout is like errorf, but names the membership if the kind belongs to it.
+func (g *guard) errorAbout(kind *gossip.PacketKind, format string, args ...any) *problem.Error {
+	if kind.OfMembership() {
+		return g.sim.members.guard.errorf(format, args...)
+	}
+	return g.errorf(format, args...)
 }
 
 func (g *guard) hasLink(from, to gossip.NodeID) bool {

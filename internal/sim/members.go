@@ -18,6 +18,8 @@ type members struct {
 	detection Detection
 	nextCheck int64 // when to check next whether the run is over, in ns
 
+	guard *memberGuard // nil unless the membership is a user's
+
 	failedProbes int // the number of failed probes of members in Config.Among
 
 	staysImpaired bool  // the run has a cut, a loss or a lag that never ends
@@ -274,7 +276,9 @@ func (s *simulation) hasRecovered() bool {
 // setMemberRates sets the metrics of the membership that are per node and time.
 func (s *simulation) setMemberRates(r *Result) {
 	lived := s.cfg.NodeTime(s.cfg.Faults[:s.faults.applied], time.Duration(s.now)) // in ns, summed over the nodes
-	s.members.detection.SetRate(r, lived)
+	if !s.cfg.Protocol.Membership().IsAdded {
+		s.members.detection.SetRate(r, lived)
+	}
 	if s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetAlarms(r, lived)
 	}
@@ -299,13 +303,17 @@ func (s *simulation) setMemberMetrics(r *Result) {
 		return
 	}
 
+	s.setMemberRates(r)
+	r.SetNodeValue(s.cfg.Request, "view_accuracy", s.valuesOf(s.viewAccuracy))
+	if s.cfg.Protocol.Membership().IsAdded { // it reports only its view
+		return
+	}
+
 	s.members.detection.SetMetrics(r, s.inUnits)
 	s.members.detection.SetDeaths(r, s.cfg.Faults, time.Duration(s.now), s.timeUnit())
 	if s.cfg.Protocol.Membership().SendsProbes {
 		r.Set("failed_probes", float64(s.members.failedProbes))
 	}
-	s.setMemberRates(r)
-	r.SetNodeValue(s.cfg.Request, "view_accuracy", s.valuesOf(s.viewAccuracy))
 	if s.cfg.Protocol.Membership().FullView {
 		return
 	}

@@ -26,7 +26,8 @@ var (
 	aggregation  = always.with(settings.Aggregation)
 	training     = always.with(settings.Learning)
 	membership   = always.with(settings.Membership)
-	crashes      = &scope{needs: membership.needs, wants: []*settings.Need{settings.Crash}}
+	verdicts     = membership.with(listingMembers)
+	crashes      = &scope{needs: verdicts.needs, wants: []*settings.Need{settings.Crash}}
 	ofGraph      = &scope{}
 	observed     = always.simulated() // the scope of the metrics of users' observers
 	ofOverlay    = always.with(settings.Membership)
@@ -49,6 +50,16 @@ var countingRounds = always.with(&settings.Need{
 			WithHint("for the rounds that a message takes, use t_100 or t_last with --synchronous")
 	},
 }).with(settings.Aggregation).simulated()
+
+// listingMembers is the condition that the membership says more about other nodes than which of them are peers.
+var listingMembers = &settings.Need{
+	Holds: func(n *settings.Network) bool { return !n.Protocol.Membership().IsAdded },
+	Error: func(what string, n *settings.Network) error {
+		name := n.Protocol.Membership().Name
+		return problem.Usagef("membership %s reports only its view, so %s does not apply", name, what).
+			WithHint("dead_links and view_accuracy show how soon it drops crashed nodes; or declare a metric of your own")
+	},
+}
 
 // probing is the condition that the membership sends probes.
 var probing = &settings.Need{

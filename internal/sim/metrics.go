@@ -202,36 +202,36 @@ var metrics = [...]Metric{
 		"membership: time from a crash until the last node declares the crashed node dead, among the " +
 			"nodes that do so before it restarts or the run ends; averaged over the crashed nodes that were " +
 			"declared dead"},
-	{"false_suspicions", "events", "false suspicions", swimPapers, membership,
+	{"false_suspicions", "events", "false suspicions", swimPapers, verdicts,
 		"membership: number of times that a node suspected a node that had not crashed; suspicions " +
 			"learned from other nodes do not count"},
-	{"false_positives", "events", "live nodes declared dead", swimPapers, membership,
+	{"false_positives", "events", "live nodes declared dead", swimPapers, verdicts,
 		"membership: number of times that a node declared a node dead that had not crashed, including " +
 			"paused and partitioned nodes; declarations learned from other nodes do not count"},
-	{"false_positive_rate", "1/node/h", "false positives per node and hour", swimPapers, membership,
+	{"false_positive_rate", "1/node/h", "false positives per node and hour", swimPapers, verdicts,
 		"membership: false_positives per live node and hour"},
-	{"false_alarms", "events", "false alarms", common, membership,
+	{"false_alarms", "events", "false alarms", common, verdicts,
 		"membership: where nodes know all members, the number of times that a live node came to be listed as " +
 			"dead, by any number of nodes. An alarm ends when no node has listed the node as dead for 10 s. " +
 			"Late news of a real crash is not an alarm. This is what operators call flapping"},
-	{"false_alarm_rate", "1/node/h", "false alarms per node and hour", common, membership,
+	{"false_alarm_rate", "1/node/h", "false alarms per node and hour", common, verdicts,
 		"membership: false_alarms per live node and hour"},
-	{"pool_deaths", "events", "live members declared dead by the pool", common, membership,
+	{"pool_deaths", "events", "live members declared dead by the pool", common, verdicts,
 		"membership: where nodes know all members, the number of times that more than half of the other running " +
 			"nodes came to list a live member as dead. Deaths of one member less than 10 s apart count as one"},
-	{"private_deaths", "events", "deaths that only a minority believed", common, membership,
+	{"private_deaths", "events", "deaths that only a minority believed", common, verdicts,
 		"membership: the false_alarms that did not become pool_deaths, because at most half of the other running " +
 			"nodes believed them"},
-	{"still_dead", "nodes", "live members listed as dead", common, membership,
+	{"still_dead", "nodes", "live members listed as dead", common, verdicts,
 		"membership: where nodes know all members, the number of live members that at least one live node lists " +
 			"as dead or as left at the end of the run"},
-	{"t_recover", "time", "from the last fault to recovery", common, membership,
+	{"t_recover", "time", "from the last fault to recovery", common, verdicts,
 		"membership: time from the end of the last fault until still_dead is 0 for the rest of the run; a crash " +
 			"without a restart does not count as a fault here"},
 	{"failed_probes", "events", "failed probes", common, membership.with(probing).simulated(),
 		"membership: number of probes that got no answer, neither directly, indirectly nor over TCP. Unlike " +
 			"false_suspicions, it includes probes of members that are suspects already, or have crashed"},
-	{"node_hours", "node-hours", "observed node-hours", common, membership,
+	{"node_hours", "node-hours", "observed node-hours", common, verdicts,
 		"membership: the hours for which the nodes were live, summed over all nodes; the divisor of " +
 			"false_positive_rate and false_alarm_rate"},
 	{"member_load", "packets", "membership packets per node and period", swimPapers, membership.simulated(),
@@ -282,7 +282,7 @@ var metrics = [...]Metric{
 	{"one_sided", "links", "asymmetric links", common, ofOverlay,
 		"membership: total asymmetric links at the end of the run: a live node has a live peer that " +
 			"does not have it as a peer"},
-	{"passive_view", "nodes", "size of the passive view", common, membership.simulated(),
+	{"passive_view", "nodes", "size of the passive view", common, verdicts.simulated(),
 		"membership: mean number of members in a live node's partial view that are not its peers, at " +
 			"the end of the run"},
 	{"agreement", "fraction", "nodes that have the same state", common, sharedState,

@@ -67,15 +67,15 @@ func (m Metric) IsObserved() bool { return m.scope == observed }
 
 func isObserved(name string) bool { return catalog.ObserverWithMetric(name) != "" }
 
-// IsUsersMetric reports whether a user's protocol or observer declares a metric. In that program, the name then means
-// the user's metric, even if a later release has given it to a built-in one.
+// IsUsersMetric reports whether a user has declared a metric. In that program, the name then means the user's
+// metric, even if a later release has given it to a built-in one.
 func IsUsersMetric(name string) bool {
-	return catalog.AddedProtocolWithMetric(name) != "" || isObserved(name)
+	return catalog.AddedOwnerOfMetric(name) != "" || isObserved(name)
 }
 
 // isReplaced reports whether a user has taken the name of a metric of another protocol or a membership.
 func isReplaced(owner, metric string) bool {
-	user := catalog.AddedProtocolWithMetric(metric)
+	user := catalog.AddedOwnerOfMetric(metric)
 	return (user != "" && user != owner) || isObserved(metric)
 }
 
@@ -91,7 +91,7 @@ func (m Metric) Owner() string {
 		}
 	}
 	for _, info := range catalog.Memberships() {
-		if m.IsAmong(info.Metrics) {
+		if m.IsAmong(info.Metrics) && !isReplaced(info.Name, m.Name) {
 			return "membership " + info.Name
 		}
 	}

@@ -28,14 +28,14 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 	w.sim.progress = &w.progress
 	r, err := w.sim.runChecked(ctx, cfg)
 	if err != nil {
-		w.sim = new(simulation) // if a protocol or an observer hangs, its goroutine still uses the old simulation
+		w.sim = new(simulation) // if the user's code hangs, its goroutine still uses the old simulation
 	}
 	return r, err
 }
 
-// runChecked is run, with the checks that a user's protocol needs.
+// runChecked is run, with the checks that a user's protocol or membership needs.
 func (s *simulation) runChecked(ctx context.Context, cfg Config) (Result, error) {
-	if !cfg.Protocol.Info().IsAdded {
+	if !cfg.Protocol.HasUsersCode() {
 		return s.run(ctx, cfg)
 	}
 

@@ -88,6 +88,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 
 	s.queue.reset()
 	s.members = newMembers(cfg)
+	s.members.guard = newMemberGuard(s)
 	s.prefetcher.prepare(s)
 	s.packets.reset()
 
@@ -214,13 +215,19 @@ func (s *simulation) input(i int) float64 {
 
 // create puts a new, empty node at index i.
 func (s *simulation) create(i int) error {
-	return s.arena.Init(&s.nodes[i], gossip.NodeConfig{
+	contacts := s.contactsOf(i)
+	err := s.arena.Init(&s.nodes[i], gossip.NodeConfig{
 		ID:       gossip.NodeID(i + 1),
-		Peers:    s.contactsOf(i),
+		Peers:    contacts,
 		Value:    s.input(i),
 		Topics:   s.audience.topicsOf(uint32(i)),
 		Examples: s.learning.shareOf(i),
 	})
+
+	if err == nil && s.members.guard != nil { // the contacts may be a view of the node, and so are valid only after Init
+		s.members.guard.noteContacts(gossip.NodeID(i+1), contacts)
+	}
+	return err
 }
 
 // start runs the settle time, if there is one, and then schedules the faults and the requests of the clients. Finally

@@ -24,7 +24,7 @@ func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 	h.Subscribers = cfg.Subscribers
 
 	h.Protocol = cfg.Protocol.Info().Name
-	if cfg.Protocol.Info().IsAdded {
+	if cfg.Protocol.HasUsersCode() {
 		h.Module = version.Module()
 	}
 	for _, s := range cfg.Protocol.Settings() {

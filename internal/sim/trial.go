@@ -17,13 +17,28 @@ import (
 	"gossip/topology"
 )
 
-// Try makes a few small runs of a user's protocol, and returns the first mistake that it finds. In addition to the
-// checks of a guard, it detects different results for the same seed, state that nodes share, and a run that ends too
-// early.
+// Try makes a few small runs of a user's protocol and membership, and returns the first mistake that it finds. In
+// addition to the checks of a guard, it detects different results for the same seed, state that nodes share, and a run
+// that ends too early.
 func Try(p *gossip.Protocol) error {
 	trialMutex.Lock()
 	defer trialMutex.Unlock()
 
+	if !p.Membership().IsAdded {
+		return trySuspect(p)
+	}
+	alone, err := withIdleProtocol(p)
+	if err != nil {
+		return err
+	}
+	if err := trySuspect(alone); err != nil || !p.Info().IsAdded {
+		return err
+	}
+	return trySuspect(p)
+}
+
+// trySuspect makes the trial runs for the code that suspectOf names.
+func trySuspect(p *gossip.Protocol) error {
 	cfg, err := trialConfig(p, trialNodes)
 	if err != nil {
 		return err
@@ -44,7 +59,7 @@ func Try(p *gossip.Protocol) error {
 		return err
 	}
 	single := cfg
-	single.Messages = cfg.Messages[:1] // with only one message, runTrial sees if the run ends too early
+	single.Messages = cfg.Messages[:min(1, len(cfg.Messages))] // with one message, runTrial sees an early end
 
 	var outcomes [4]string
 	for i, cfg := range []Config{cfg, cfg, separate, single} {
@@ -58,7 +73,7 @@ func Try(p *gossip.Protocol) error {
 	switch {
 	case repeated != original:
 		return &problem.Error{
-			Text: "protocol " + p.Info().Name + " is not deterministic: two runs with the same seed differ",
+			Text: suspectOf(p) + " is not deterministic: two runs with the same seed differ",
 			Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map",
 		}
 	case withSeparateState != original, interrupted != uninterrupted:
@@ -84,9 +99,13 @@ func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
 		return setup, err
 	}
 
+	membership := p.Membership()
+	if membership.IsAdded {
+		membership = withSeparateMembers(membership)
+	}
 	return gossip.NewProtocol(gossip.Selection{
 		Protocol:   row,
-		Membership: p.Membership(),
+		Membership: membership,
 		Params:     param.ByName(p.Settings()),
 	})
 }
@@ -120,6 +139,9 @@ func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
 	}
 	for i := range messages {
 		cfg.Messages = append(cfg.Messages, Message{Origin: 1 + i/2, At: time.Duration(i) * time.Millisecond})
+	}
+	if isOnlyMembershipAdded(p) {
+		cfg = forMembership(cfg)
 	}
 	return cfg, err
 }
@@ -164,19 +186,22 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 func (s *simulation) runLonger(ctx context.Context) {
 	const laterRounds = 10
 	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
+	if isOnlyMembershipAdded(s.cfg.Protocol) {
+		roundLength = s.cfg.Protocol.Period()
+	}
 	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))
 }
 
-// trials maps the name and the settings of a user's protocol to a func() error that calls Try only once.
+// trials maps the names and the settings of a protocol and a membership to a func() error that calls Try only once.
 var trials sync.Map
 
-// TryOnce calls Try once for each combination of a protocol and its settings. Later calls reuse the result.
+// TryOnce calls Try once for each combination of a protocol, a membership and their settings.
 //
 // TryOnce ignores mistakes that may depend on the network, such as a panic or a packet to a node that is no peer,
 // because the protocol may not be meant for the network of the trial. If such a mistake also occurs in the actual run,
 // the guard of that run finds it.
 func TryOnce(ctx context.Context, p *gossip.Protocol) error {
-	key := fmt.Sprint(p.Info().Name, p.Settings())
+	key := fmt.Sprint([]string{p.Info().Name, p.Membership().Name}, p.Settings())
 	stored, _ := trials.LoadOrStore(key, sync.OnceValue(func() error { return Try(p) }))
 	trial := stored.(func() error)
 

@@ -74,7 +74,7 @@ func runOtherNetwork(p *gossip.Protocol) error {
 
 func sharedStateError(p *gossip.Protocol) error {
 	return &problem.Error{
-		Text: "protocol " + p.Info().Name + " shares state between nodes, which real nodes cannot do",
+		Text: suspectOf(p) + " shares state between nodes, which real nodes cannot do",
 		Hint: "create all that a node changes or measures in Setup.New, not in Prepare or in a global variable",
 	}
 }

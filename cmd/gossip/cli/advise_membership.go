@@ -101,7 +101,7 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 	}
 
 	switch {
-	case info.Name == tuning.Membership():
+	case info.Name == tuning.Membership() && !info.IsAdded:
 		if flag := firstChanged(fs, protocolAdviceFlags); flag != "" {
 			return false, problem.Usagef("--%s is for choosing a protocol, and cannot be used with --membership %s",
 				flag, tuning.Membership()).

@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 	}
 	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
 	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") {
-		Main(labProtocols()...)
+		Program{Protocols: labProtocols(), Memberships: labMemberships()}.Main()
 	}
 	cobra.EnableCommandSorting = false // as main does; parallel tests must not
 	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {

@@ -64,6 +64,8 @@ type Watchdog struct {
 	Subject      string        // names other code than a protocol, such as "observer spy"; it replaces ProtocolName
 	Limit        time.Duration // how long one call of the protocol may take
 	progress     atomic.Int64  // the number of calls that have returned
+
+	MembershipName string // the membership under the protocol, which is blamed if its own method hangs
 }
 
 // Progress tells the watchdog that a call of the protocol has returned.
@@ -114,6 +116,9 @@ func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 			return ctx.Err()
 		}
 		stalledChecks++
+		if stalledChecks == checksPerLimit && callOfMembership().MatchString(stackOf(header)) {
+			return hangOfMembership(w.MembershipName, w.Limit, place)
+		}
 		if stalledChecks == checksPerLimit {
 			subject := cmp.Or(w.Subject, "protocol "+w.ProtocolName)
 			text := fmt.Sprintf("%s hangs: a method has not returned for %v", subject, w.Limit)

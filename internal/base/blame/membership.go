@@ -2,7 +2,9 @@ package blame
 
 import (
 	"fmt"
+	"time"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 )
 
@@ -22,4 +24,12 @@ func Membership(name string) {
 	if cause := recover(); cause != nil {
 		panic(Mistake{Err: PanicOfMembership(name, cause)})
 	}
+}
+
+// callOfMembership matches the functions in a stack trace that call a user's membership.
+var callOfMembership = lazyre.New(`/plugin/declare\.\(\*\w+\)\.(newMember|viewAfter|Measure|DescribeMember)\(`)
+
+func hangOfMembership(name string, limit time.Duration, place string) *problem.Error {
+	text := fmt.Sprintf("membership %s hangs: a method has not returned for %v", name, limit)
+	return &problem.Error{Text: text, Hint: place}
 }

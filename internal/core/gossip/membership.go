@@ -56,6 +56,11 @@ type AccrualDetector interface {
 	Phi(id NodeID, now time.Duration) (_ float64, known bool)
 }
 
+// MemberDescriber is a Membership that can explain its state to the web UI, see MembershipSetup.DescribesNodes.
+type MemberDescriber interface {
+	DescribeMember(e MemberEnv) string
+}
+
 // TokenKeeper is a Membership whose nodes own tokens on a hash ring, and gossip these tokens; see Node.Tokens.
 type TokenKeeper interface {
 	Tokens(id NodeID) []uint64
@@ -168,6 +173,9 @@ type MembershipSetup struct {
 
 	// Detector describes the failure detector for the web UI. It is optional.
 	Detector Detector
+
+	// DescribesNodes says that the web UI should ask the membership, which is a MemberDescriber, for its state.
+	DescribesNodes bool
 
 	// ParamNote, unless empty, is a warning about the parameters, like protocol.Setup.Note.
 	ParamNote string
@@ -312,7 +320,7 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		n.hasQuit = true
 	case ev.Kind == Evict && ev.Peer != 0 && n.KeepsTokens():
 		m.(TokenKeeper).Evict(e, ev.Peer)
-	case ev.Kind == TimerFired && isMembershipTimer(ev.Timer):
+	case ev.Kind == TimerFired && IsMembershipTimer(ev.Timer):
 		m.TimerFired(e, ev.Timer)
 	case ev.Kind == LinkDown && ev.Peer != 0:
 		m.LinkFailed(e, ev.Peer)

@@ -26,19 +26,28 @@ func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
 	return nil, false
 }
 
-// DescribesNodes reports whether the Behavior is a protocol.Describer.
+// DescribesNodes reports whether the Behavior is a protocol.Describer, or the membership describes its state.
 func (p *Protocol) DescribesNodes() bool {
 	_, describes := p.setup.New().(protocol.Describer)
-	return describes
+	return describes || p.membershipSetup.DescribesNodes
 }
 
-// Describe calls the Behavior's Describe if the Behavior is a protocol.Describer. Otherwise it returns the zero State.
+// Describe returns what the Behavior and the membership say about their state, or the zero State if they say nothing.
 // It may be called between two Steps.
-func (n *Node) Describe() protocol.State {
+func (n *Node) Describe() (state protocol.State) {
 	if d, ok := n.behavior.(protocol.Describer); ok {
-		return d.Describe(n.env())
+		state = d.Describe(n.env())
 	}
-	return protocol.State{}
+	if !n.Protocol().membershipSetup.DescribesNodes {
+		return state
+	}
+
+	ofMembership := n.peers.(MemberDescriber).DescribeMember(MemberEnv{n.inner()})
+	if state.Text != "" && ofMembership != "" {
+		state.Text += "; "
+	}
+	state.Text += ofMembership
+	return state
 }
 
 // KeepsMesh reports whether the Behavior is a protocol.Settler. The usual Settler keeps a mesh, and needs time to graft

@@ -211,7 +211,9 @@ func (p *Protocol) SettlePeriods() int {
 
 // DependsOnWarmup reports whether the membership keeps statistics that need time to converge, such as the mean time
 // between two heartbeats.
-func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 && !p.membership.IsAdded }
+func (p *Protocol) DependsOnWarmup() bool {
+	return p.membershipSetup.SettlePeriods > 0 && !p.membership.IsAdded
+}
 
 // LongestDetection calls MembershipSetup.LongestDetection, or returns 0 if that function is nil.
 func (p *Protocol) LongestDetection(nodes int) (periods float64) {

@@ -19,8 +19,10 @@ const (
 	timerStatePull                          // a part of the shared state is overdue
 )
 
-func isProtocolTimer(t Timer) bool   { return t < FirstMembershipTimer }
-func isMembershipTimer(t Timer) bool { return t >= FirstMembershipTimer && t < firstCoreTimer }
+func isProtocolTimer(t Timer) bool { return t < FirstMembershipTimer }
+
+// IsMembershipTimer reports whether a timer belongs to the membership.
+func IsMembershipTimer(t Timer) bool { return t >= FirstMembershipTimer && t < firstCoreTimer }
 
 // SetTimer implements protocol.Env.
 func (e *Env) SetTimer(t Timer, at time.Duration) { InnerEnv{e}.SetTimer(ownTimer(t), at) }

@@ -106,6 +106,17 @@ func AddedProtocolWithMetric(metric string) string {
 	return ""
 }
 
+// AddedOwnerOfMetric is like AddedProtocolWithMetric, but also knows the user's memberships.
+func AddedOwnerOfMetric(metric string) string {
+	hasName := func(m gossip.Metric) bool { return m.Name == metric }
+	for i := range memberships {
+		if memberships[i].IsAdded && slices.ContainsFunc(memberships[i].Metrics, hasName) {
+			return memberships[i].Name
+		}
+	}
+	return AddedProtocolWithMetric(metric)
+}
+
 // MembershipsWithTokens returns the names of the memberships whose nodes have tokens on a ring.
 func MembershipsWithTokens() (names []string) {
 	for _, info := range Memberships() {
@@ -123,7 +134,7 @@ func PacketKinds() []*gossip.PacketKind {
 		for _, kind := range more {
 			// Protocols that share a declaration each have their own PacketKind for it.
 			isSame := func(k *gossip.PacketKind) bool {
-				sharesDeclaration := k.Declared != nil && k.Declared == kind.Declared
+				sharesDeclaration := k.Declared != nil && k.Declared == kind.Declared && k.Content == kind.Content
 				return k == kind || sharesDeclaration
 			}
 			if !slices.ContainsFunc(kinds, isSame) {

@@ -48,7 +48,7 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 		return nil, err
 	}
 
-	if err := cmp.Or(checkSharedNames(s), checkParamNames(s)); err != nil {
+	if err := cmp.Or(checkSharedNames(s), checkSharedKinds(s), checkParamNames(s)); err != nil {
 		return nil, err
 	}
 	p, err := gossip.NewProtocol(s)
@@ -73,13 +73,21 @@ func FullParamName(membership gossip.MembershipInfo, protocol, paramName string)
 		return declared.Name
 	}
 
-	if param.Has(membership.Params, paramName) {
-		return membership.FullName(paramName)
+	for _, p := range membership.Params {
+		full := membership.FullName(p.Name)
+		if isTypedAs(p.Name, paramName) || isTypedAs(full, paramName) {
+			return full
+		}
 	}
 	if short, isOtherName := membership.OtherNames.Find(paramName); isOtherName {
 		return membership.FullName(short)
 	}
 	return paramName
+}
+
+// isTypedAs reports whether a given name means a declared one. The flag --param replaces hyphens with underscores.
+func isTypedAs(declared, given string) bool {
+	return declared == given || strings.ReplaceAll(declared, "-", "_") == given
 }
 
 // adviceForOtherMemberships returns a line of advice for each membership that knows the name, either as one of its
@@ -126,6 +134,28 @@ func checkSharedNames(s gossip.Selection) error {
 			s.Protocol.Name, s.Membership.Name, text.And(shared)),
 		Advice: "choose another name in the protocol, or another membership",
 	}
+}
+
+// checkSharedKinds refuses a user's membership with a kind of packet that has the name or the verb of one of the
+// protocol's kinds. A trace or a real node could not tell the two kinds apart.
+func checkSharedKinds(s gossip.Selection) error {
+	if !s.Membership.IsAdded {
+		return nil
+	}
+
+	for _, kind := range s.Membership.Packets {
+		for _, other := range s.Protocol.Packets {
+			if kind.Name != other.Name && kind.Verb != other.Verb {
+				continue
+			}
+			return &param.Error{
+				Text: fmt.Sprintf("the kind %s of membership %s has the Name or the Verb of the kind %s of protocol %s",
+					kind, s.Membership.Name, other, s.Protocol.Name),
+				Advice: "choose another Name or Verb in the membership, or another protocol",
+			}
+		}
+	}
+	return nil
 }
 
 // checkParamNames refuses a parameter that neither the protocol nor the membership has.

@@ -99,7 +99,7 @@ func CheckContent(p gossip.Packet) error {
 			return fmt.Errorf("no message can have the key %+v", notice.Key)
 		}
 	}
-	if p.Kind.Content != gossip.BodyContent {
+	if hasBody := p.Kind.Parse != nil; !hasBody {
 		return nil
 	}
 

@@ -124,6 +124,13 @@ func (m *member) Measure(o protocol.Oracle, metric string) float64 {
 	return m.behavior.(protocol.Measurer).Measure(&m.env, metric)
 }
 
+// DescribeMember implements gossip.MemberDescriber. The core calls it only if the Behavior is a protocol.Describer.
+func (m *member) DescribeMember(e gossip.MemberEnv) string {
+	defer blame.Membership(m.name)
+	m.env.MemberEnv = e
+	return m.behavior.(protocol.Describer).Describe(&m.env).Text
+}
+
 // handle passes an event to the Behavior by calling deliver, and then follows its view. from is the sender of the
 // event's packet, or 0.
 func (m *member) handle(e gossip.MemberEnv, from gossip.NodeID, deliver func()) {

@@ -93,7 +93,7 @@ func prepareMembership(row gossip.ProtocolInfo) func(param.Values) (gossip.Membe
 
 		setup, err := row.Prepare(v)
 		if err == nil {
-			err = cmp.Or(checkSetup(row.Protocol, setup), checkViewerSetup(setup))
+			err = cmp.Or(checkViewerSetup(setup), checkSetup(row.Protocol, setup))
 		}
 		if err != nil {
 			text := fmt.Sprintf("membership %s: %v", row.Name, err)
@@ -101,13 +101,15 @@ func prepareMembership(row gossip.ProtocolInfo) func(param.Values) (gossip.Membe
 		}
 
 		shared := &sharedByMembers{name: row.Name, kinds: row.Packets, isPeriodic: row.Periodic, newBehavior: setup.New}
+		_, describes := setup.New().(protocol.Describer)
 		period := cmp.Or(setup.Interval, v.DurationOrZero("interval"), time.Second)
 		return gossip.MembershipSetup{
-			New:           shared.newMember,
-			Period:        period,
-			StandingLinks: !row.Periodic,
-			SettlePeriods: int((setup.Settle + period - 1) / period), // rounded up
-			ParamNote:     setup.Note,
+			New:            shared.newMember,
+			Period:         period,
+			StandingLinks:  !row.Periodic,
+			SettlePeriods:  int((setup.Settle + period - 1) / period), // rounded up
+			ParamNote:      setup.Note,
+			DescribesNodes: describes,
 		}, nil
 	}
 }
@@ -122,14 +124,14 @@ func checkViewerSetup(setup protocol.Setup) error {
 	}
 
 	behavior := setup.New()
-	if _, isViewer := behavior.(protocol.Viewer); !isViewer {
-		return fmt.Errorf("%T must implement protocol.Viewer, with the method View() []protocol.NodeID", behavior)
-	}
 	switch behavior.(type) {
 	case protocol.Previewer, protocol.Splitter, protocol.Settler:
 		return fmt.Errorf("%T is a Previewer, a Splitter or a Settler, which only a protocol can be", behavior)
+	case protocol.Viewer, nil: // checkSetup reports nil
+		return nil
+	default:
+		return fmt.Errorf("%T must implement protocol.Viewer, with the method View() []protocol.NodeID", behavior)
 	}
-	return nil
 }
 
 // reportPanicOfMembership is like reportPanic.

@@ -50,9 +50,12 @@ func (r *Report) rows() []sim.Metric {
 		names = append(names, "messages")
 	}
 
-	info := r.Points[0].Setup.Protocol.Info()
+	info, membership := r.Points[0].Setup.Protocol.Info(), r.Points[0].Setup.Protocol.Membership()
 	for _, m := range sim.Metrics() {
 		if info.IsAdded && m.IsAmong(info.Metrics) {
+			names = append(names, m.Name)
+		}
+		if membership.IsAdded && m.IsAmong(membership.Metrics) {
 			names = append(names, m.Name)
 		}
 	}

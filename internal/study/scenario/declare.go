@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
@@ -42,11 +43,20 @@ func DeclareMembership(p protocol.Protocol) (gossip.MembershipInfo, error) {
 		return row, err
 	}
 
-	if p.Name == catalog.Static {
+	if text.SameName(p.Name, catalog.Static) {
 		return row, fmt.Errorf("membership %q: this name stands for fixed peers; choose another", p.Name)
 	}
 	if err := checkVerbs(row.Packets); err != nil {
 		return row, fmt.Errorf("membership %q: %w", p.Name, err)
+	}
+
+	for _, m := range row.Metrics {
+		// The catalog may already contain p, so a metric that p itself owns is no conflict.
+		owner := catalog.AddedOwnerOfMetric(m.Name)
+		isTaken := (owner != "" && owner != p.Name) || catalog.AddedProtocolWithMetric(m.Name) != ""
+		if isTaken {
+			return row, fmt.Errorf("membership %q: %s already has a metric %s; choose another name", p.Name, owner, m.Name)
+		}
 	}
 	return row, nil
 }

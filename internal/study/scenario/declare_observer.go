@@ -42,6 +42,11 @@ func usersAdditions() (all []addition) {
 			all = append(all, addition{title: "protocol " + p.Name, params: p.Params, metrics: p.Metrics})
 		}
 	}
+	for _, m := range catalog.Memberships() {
+		if m.IsAdded {
+			all = append(all, addition{title: "membership " + m.Name, params: m.FullParams(), metrics: m.Metrics})
+		}
+	}
 	for _, o := range catalog.Observers() {
 		all = append(all, addition{title: "observer " + o.Name, params: o.Params, metrics: o.Metrics})
 	}

@@ -20,8 +20,8 @@ const (
 	observerParamPrefix = "observer."
 )
 
-// findUserParams notes the parameters that users' protocols in the sweep declare. It also gives each value of --param
-// the declared name, which may have hyphens.
+// findUserParams notes the parameters that users' protocols and memberships in the sweep declare. It also gives each
+// value of --param the declared name, which may have hyphens.
 func (s *Scenario) findUserParams() {
 	s.userParams = nil
 	for _, info := range s.protocols() {
@@ -32,6 +32,12 @@ func (s *Scenario) findUserParams() {
 		s.userParams = append(s.userParams, info.Params...)
 		for i, given := range s.Params {
 			s.Params[i].Name = info.DeclaredName(given.Name)
+		}
+	}
+
+	for _, info := range s.memberships() {
+		if info.IsAdded {
+			s.userParams = append(s.userParams, info.FullParams()...)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/settings"
@@ -19,7 +20,8 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 	membership := values["membership"].Text
 	params := s.ownParams(values, info, membership)
 	if s.IsSynchronous() {
-		if err := zeroParamsForRounds(info, params); err != nil {
+		row, _ := catalog.LookupMembership(membership) // the flag has checked it
+		if err := zeroParamsForRounds(slices.Concat(info.Params, row.FullParams()), params); err != nil {
 			return err
 		}
 	}
@@ -95,8 +97,8 @@ func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]stri
 
 // zeroParamsForRounds handles the parameters that would keep nodes from acting in every synchronous round. Such a
 // parameter is set to 0 if it is not given. If it is marked AlwaysZero, any other value is refused.
-func zeroParamsForRounds(info gossip.ProtocolInfo, params map[string]string) error {
-	for _, p := range info.Params {
+func zeroParamsForRounds(declared []param.Param, params map[string]string) error {
+	for _, p := range declared {
 		if p.InRounds == param.Unchanged {
 			continue
 		}
@@ -229,6 +231,9 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 func (s *Scenario) protocolParamAxis(given param.Setting) (Axis, error) {
 	protocols := s.protocols()
 	memberships := s.memberships()
+	if err := checkShortName(s.AsTyped(given.Name), given.Name, memberships); err != nil {
+		return Axis{}, err
+	}
 
 	// Find the protocol that declares the parameter. If none does, the first one serves for the error.
 	info := protocols[0]
@@ -271,6 +276,25 @@ func (s *Scenario) paramAxis(given param.Setting, declared param.Param, owner st
 		axis.same = samePercentage
 	}
 	return axis, nil
+}
+
+// checkShortName refuses a typed name that is short for parameters of several memberships, one of which is a user's.
+// It would set only the parameter full, of the first membership, and so spoil their comparison.
+func checkShortName(typed, full string, memberships []gossip.MembershipInfo) error {
+	var fullNames []string
+	isOfUser := false
+	for _, m := range memberships {
+		if param.Has(m.Params, typed) {
+			fullNames = appendNew(fullNames, m.FullName(typed))
+			isOfUser = isOfUser || m.IsAdded
+		}
+	}
+
+	if typed == full || len(fullNames) < 2 || !isOfUser {
+		return nil
+	}
+	return problem.Usagef("--param %s is ambiguous: it can mean %s", typed, text.Or(fullNames)).
+		WithHint("give each of them its own --param")
 }
 
 // samePercentage compares the values of a parameter in percent, whose percent sign is optional.
