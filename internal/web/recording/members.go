@@ -13,6 +13,9 @@ type Members struct {
 	AllArePeers   bool `json:"all_are_peers"` // all nodes are peers of each other, so no views are listed
 	FullView      bool `json:"full_view"`     // each node tracks the state of every other node
 
+	// OnlyViews says that the membership is a user's, which reports its views, but no opinions about other nodes.
+	OnlyViews bool `json:"only_views,omitempty"`
+
 	// These lists have one element for each change. A change concerns what the node Node knows of the nodes Others.
 	// Others has node IDs instead of indexes, because a node that has left has no index.
 	Node   []int    `json:"node,omitempty"`
@@ -63,6 +66,7 @@ func (r *Recording) SetMembership(p *gossip.Protocol) {
 		StandingLinks: p.StandingLinks(),
 		AllArePeers:   !p.HasOverlay(),
 		FullView:      p.Membership().FullView,
+		OnlyViews:     p.Membership().IsAdded,
 		detector:      p.Detector(),
 		sender:        -1,
 	}

@@ -230,7 +230,7 @@ export function memberLegend(recordings, theme) {
   const hasProbe = (/** @type {(each: Probe) => unknown} */ test) => shown.some(({ probes }) => probes.some(test));
   const isThinned = recordings.some(({ members }) => members?.probes?.total > members?.probes?.list.length);
   // These entries do not depend on the outcome, which a lesson may ask for.
-  const withMembers = recordings.filter(({ members }) => members);
+  const withMembers = recordings.filter(({ members }) => members && !members.only_views);
   const maySuspect = withMembers.some(({ members }) => members.probes || members.what.includes('suspect'));
   const hasBadges = withMembers.some(({ detection, showsDetection }) => showsDetection || !detection);
   const told = shown.map(({ opinions }) => opinions.find(isTold)).find((opinion) => opinion);

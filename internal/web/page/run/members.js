@@ -28,6 +28,8 @@ export class Members {
   phi;
   /** @type {{nodes: number[], from: number, to?: number}[]} */
   pauses = [];
+  only_views = false; // see members.go
+  showsAllViews = false; // they are drawn like standing links, because the overlay is the subject of the run
   showsLinks = true; // unless they would only be mistaken for probes
   /** @type {string[]} of each change */
   what = [];
@@ -60,7 +62,7 @@ export class Members {
       const [node, what, others] = [this.node[i], this.what[i], this.others[i] ?? []];
       if (what === 'peers') {
         this.views[node] = others;
-        this.linkChanges += this.standing_links ? 1 : 0;
+        this.linkChanges += this.standing_links || this.showsAllViews ? 1 : 0;
       } else if (what === 'forgets') {
         this.views[node] = [];
         this.opinions[node].forEach((_, id) => this.#setOpinion(node, id, 'alive'));
@@ -121,9 +123,10 @@ export class Members {
     return (this.views[node] ?? []).map((id) => [node, this.indexes.get(id)]).filter(([, peer]) => peer >= 0);
   }
 
-  // links lists each standing link once.
+  // links lists each link that is always drawn once.
   links() {
-    const all = this.standing_links && this.showsLinks ? this.views.flatMap((_, node) => this.linksOf(node)) : [];
+    const areDrawn = (this.standing_links || this.showsAllViews) && this.showsLinks;
+    const all = areDrawn ? this.views.flatMap((_, node) => this.linksOf(node)) : [];
     return all.filter(([a, b]) => a < b || !this.views[b]?.includes(this.ids[a]));
   }
 

@@ -89,6 +89,7 @@ export class Recording {
     if (this.messages.length === 0) {
       this.end = this.spreadEnd = Math.max(this.end, this.runEnd);
       this.members.showsLinks = !this.members.probes;
+      this.members.showsAllViews = this.members.only_views;
     } else if (this.showsDetection && this.detection.lead) {
       this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
     }

@@ -18,6 +18,9 @@ export function memberHeadline({ recording }, t) {
   if (!recording.showsDetection) {
     return undefined;
   }
+  if (members.only_views) {
+    return describeViews(recording, t);
+  }
   const begun = detection.main.filter((episode) => (episode.crashed ?? episode.noticed) <= t);
   const isProbing = t >= detection.probing?.steps[0].at && t < detection.probing.end;
   // The final coverage stays for a moment.
@@ -43,6 +46,22 @@ export function memberHeadline({ recording }, t) {
   }
   const accused = nodes.length > 0 ? nodes : [...recording.ids.keys()].filter((node) => members.markOf(node));
   return accused.length > 0 ? describeFailed(recording, accused, t) : describeCalm(recording, begun.length > 0, t);
+}
+
+/**
+ * @param {Recording} recording of a membership that reports only its views
+ * @param {number} t
+ * @returns {Headline} the number of dead links if nodes are down, or else the mean size of a view
+ */
+function describeViews({ ids, members, detection }, t) {
+  members.go(t);
+  const links = ids.flatMap((_, node) => members.linksOf(node));
+  const live = detection.live(t);
+  if (live < ids.length) {
+    const dead = links.filter(([, peer]) => detection.isDown(peer, t)).length;
+    return { figure: number(dead), text: `of ${amount(links.length, 'link')} lead to nodes that are down` };
+  }
+  return { figure: (links.length / live).toFixed(1), text: 'peers per node' };
 }
 
 /**

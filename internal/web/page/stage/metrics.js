@@ -25,9 +25,9 @@ const has = {
   messages: ({ messages }) => messages.length > 0,
   controlPackets: ({ messages, judged, hasKeys, packets }) =>
     messages.length > 0 && !judged && !hasKeys && packets.kind.includes(kinds.control),
-  detector: ({ showsDetection, detection, messages }) =>
-    showsDetection && (messages.length === 0 || detection.episodes.length > 0),
-  crash: ({ showsDetection, crashes }) => showsDetection && crashes.size > 0,
+  detector: ({ showsDetection, members, detection, messages }) =>
+    showsDetection && !members.only_views && (messages.length === 0 || detection.episodes.length > 0),
+  crash: ({ showsDetection, members, crashes }) => showsDetection && !members.only_views && crashes.size > 0,
   suspects: (recording) => has.detector(recording) &&
     (recording.members.probes || recording.detection.episodes.some(({ suspected }) => suspected >= 0)),
 };
@@ -159,7 +159,7 @@ function remarkOn(sides) {
  */
 function hasValueAnyway({ row, side: { recording } }) {
   return row.applies === has.controlPackets ? recording.messages.length > 0
-    : row.applies === has.detector && recording.showsDetection;
+    : row.applies === has.detector && recording.showsDetection && !recording.members.only_views;
 }
 
 /**
