@@ -35,7 +35,7 @@ type Behavior interface {
 	TimerFired(e Env, t Timer)
 
 	// LinkChanged is called when the link to a peer changes, and when a peer is added or removed. All links count as up
-	// at the start. A link can go up twice in a row.
+	// at the start. A link can go up twice in a row. For a membership, see [Viewer].
 	LinkChanged(e Env, peer NodeID, change LinkChange)
 
 	// SubscriptionChanged is called for each topic that a client adds to Env.Topics, or removes from it, after Start.

@@ -4,8 +4,9 @@ package protocol
 // [Protocol], and list that in cli.Program.Memberships.
 //
 // A membership gets only the events Start, Receive, TimerFired and LinkChanged. It sends packets with a body or without
-// content, and never messages or notices. Its Env.Peers never change, and are its first contacts: the node's neighbors
-// in the topology, the seeds if the node joins later, or all nodes if it restarts. Env.Contacts draws from them.
+// content, and never messages or notices, but it may read the node's messages. Its Env.Peers never change, and are its
+// first contacts: the node's neighbors in the topology, the seeds if the node joins later, or all nodes if it restarts.
+// Env.Contacts draws from them.
 //
 // A node may send to the nodes that it has heard of since its start, and may have them in its view. These are its first
 // contacts, the senders of the membership's packets, and every [NodeID] in the bodies of these packets that the sender
@@ -13,11 +14,15 @@ package protocol
 //
 // If the membership is Periodic, views may be one-sided, and only Periodic protocols run over it. Its packets are
 // datagrams, which can be lost without notice. Otherwise views must become mutual, and all protocols run over it. Its
-// packets then arrive in order, and the links to the view stay open.
+// packets then arrive in order (except with --datagrams), and the links to the view stay open. The protocol gets WentUp
+// when a node enters the view, and WasReset when it leaves. A protocol that is not Periodic hears only the nodes of the
+// view, so add a node only in the event in which you tell it, or in which it tells you.
 //
 // LinkChanged is called with WentDown if the link to any node breaks, or cannot be opened. The next packet to that node
-// tries a new link. A node that leaves says nothing, so that it looks like one that has crashed.
+// tries a new link. If that node stays in the view, the protocol gets WentUp with its next packet of the membership. A
+// node that leaves says nothing, so that it looks like one that has crashed.
 //
+// A membership may be a Measurer and a Describer. Fields that are about messages, such as Reliable, are refused.
 // Setup.Interval is the period by which the membership's load is measured, and 1 s by default. Setup.Settle is the
 // default of --settle, rounded up to whole periods. Without it, a simulation warms up for ten periods.
 type Viewer interface {

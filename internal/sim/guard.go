@@ -41,16 +41,16 @@ var maxCallTime = 10 * time.Second
 
 // runGuarded calls run with a guard. After an error the simulation must not be used again.
 func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() error) error {
-	info := cfg.Protocol.Info()
+	info, membership := cfg.Protocol.Info(), cfg.Protocol.Membership()
 
 	// The limit on work grows with the nodes, and with the cost of spreading each message or write.
 	nodes := float64(cfg.Graph.Len())
 	workPerMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
 	messages := float64(1 + len(cfg.Messages) + len(cfg.Writes))
-	kinds := slices.Concat(info.Packets, cfg.Protocol.Membership().Packets)
+	kinds := slices.Concat(info.Packets, membership.Packets)
 	s.guard = &guard{
 		sim:      s,
-		watchdog: blame.Watchdog{ProtocolName: info.Name, MembershipName: cfg.Protocol.Membership().Name, Limit: maxCallTime},
+		watchdog: blame.Watchdog{ProtocolName: info.Name, MembershipName: membership.Name, Limit: maxCallTime},
 		kinds:    kinds,
 		sent:     make([]int, len(kinds)),
 		maxWork:  1e6 + 1000*nodes + workPerMessage*messages,

@@ -16,7 +16,7 @@ type memberGuard struct {
 	name string // the name of the membership
 
 	stride int     // every stride-th node is watched
-	heard  []idSet // for each watched node, the nodes whose addresses a real node would have
+	heard  []idSet // the nodes whose addresses each watched node would have as a real node
 
 	named  []gossip.NodeID // the buffer of noteNamed
 	others []gossip.Action // the buffer of checkStep
@@ -58,9 +58,10 @@ func newMemberGuard(s *simulation) *memberGuard {
 		heard:  make([]idSet, maxWatchedNodes),
 	}
 
-	// After a fault, a loss or a backlog, one-sided links are a result of the experiment, which one_sided measures.
+	// If packets can be lost, reordered or held up, one-sided links are a result, which the metric one_sided reports.
 	network := cfg.Network
-	isCalm := len(cfg.Faults) == 0 && network.IsPlain() && network.Processing == (link.Settings{}).Processing
+	hasBacklog := network.Processing != link.Settings{}.Processing
+	isCalm := len(cfg.Faults) == 0 && network.IsPlain() && !network.Datagrams && !hasBacklog
 	if cfg.Protocol.StandingLinks() && isCalm {
 		roundTrip := 2 * (max(network.Latency.Longest(), network.Between.Longest()) + network.Jitter.Longest())
 		g.mutual.spacing = max(cfg.Protocol.Period(), RoundLength(cfg.Protocol), roundTrip, time.Second)
@@ -143,7 +144,7 @@ func (g *memberGuard) checkAction(i uint32, a *gossip.Action) error {
 	return nil
 }
 
-const addressHint = "a real node has the addresses of its first contacts, of senders, and of the IDs in received bodies\n" +
+const addressHint = "a real node knows only its first contacts, senders, and the IDs in received bodies\n" +
 	"give each ID in a body the type protocol.NodeID, and do not compute IDs"
 
 // checkPacket refuses a packet that a real node could not address. It also notes whom the receiver will hear of.
@@ -154,7 +155,7 @@ func (g *memberGuard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) erro
 			p.Kind, from, to).WithHint("IDs start at 1; skip e.ID() and empty slots when you choose a receiver")}
 	}
 	if !g.hasHeardOf(from, to) {
-		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, without having its address",
+		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, without its address",
 			p.Kind, from, to).WithHint(addressHint)}
 	}
 
@@ -195,7 +196,7 @@ func (g *memberGuard) checkView(id gossip.NodeID) error {
 	peers := g.sim.nodes[id-1].Peers()
 	for k := range peers.Len() {
 		if !g.hasHeardOf(id, peers.At(k)) {
-			return situationalError{g.errorf("puts node %d into the view of node %d, without having its address",
+			return situationalError{g.errorf("puts node %d into the view of node %d, without its address",
 				peers.At(k), id).WithHint(addressHint)}
 		}
 	}
@@ -214,11 +215,13 @@ func (g *memberGuard) checkPace(i uint32, actions int) error {
 	pace.actions += actions
 
 	if pace.node != i || pace.at != now {
-		pace.node, pace.at, pace.streak = i, now, 0
+		pace.node = i
+		pace.at = now
+		pace.streak = 0
 	}
 	pace.streak++
 
-	// The limits leave room for a node that tries all others in turn, and for a flood from every node of a small network.
+	// The limits leave room for a node that tries all others in turn, and for floods in a small network.
 	maxStreak := 10_000 + 4*s.n
 	maxActions := 50_000 + s.n*1000 + min(16*s.n*s.n, 10_000_000)
 	switch {
@@ -226,7 +229,7 @@ func (g *memberGuard) checkPace(i uint32, actions int) error {
 		return g.errorf("never lets time pass: node %d keeps acting at one instant", i+1).
 			WithHint("set timers later than e.Now(), and in LinkChanged do not send to the same node again")
 	case pace.actions > maxActions:
-		return g.errorf("never rests: its packets or timers multiply, to %d per node within one period", maxActions/s.n).
+		return g.errorf("never rests: its packets or timers multiply, to %d per node in one period", maxActions/s.n).
 			WithHint("set timers later than e.Now(), do not answer an answer, and limit the hops of a forwarded packet")
 	}
 	return nil
@@ -255,10 +258,14 @@ func (g *memberGuard) checkMutual() error {
 			check.oneSided[end] = before[end] + 1
 			duration := patience * check.spacing
 			if check.oneSided[end] > patience && s.clock()-m.Since >= duration {
-				return g.errorf("keeps one-sided links: node %d has had node %d in its view for %v, but not the reverse",
-					id, m.ID, duration).WithHint("tell a node when you add or drop it, or declare the membership Periodic")
+				return g.oneSidedError(id, m.ID, duration)
 			}
 		}
 	}
 	return nil
+}
+
+func (g *memberGuard) oneSidedError(node, peer gossip.NodeID, duration time.Duration) error {
+	return g.errorf("keeps one-sided links: node %d has had node %d in its view for %v, but not the reverse",
+		node, peer, duration).WithHint("tell a node when you add or drop it, or declare the membership Periodic")
 }

@@ -149,7 +149,7 @@ func TestTheGuardNamesTheMistakesOfAMembership(t *testing.T) {
 		"timer must be 0 to 63":       inEachCycle(func(_ *viewer, e protocol.Env) { e.SetTimer(64, e.Now()) }),
 		"sets timer 3 to 1s":          inEachCycle(func(_ *viewer, e protocol.Env) { e.SetTimer(3, time.Second) }),
 		"to the ID 0,":                inEachCycle(func(_ *viewer, e protocol.Env) { e.Send(0, hello) }),
-		"to node 5, without having":   inEachCycle(func(_ *viewer, e protocol.Env) { e.Send(5, hello) }),
+		"to node 5, without its":      inEachCycle(func(_ *viewer, e protocol.Env) { e.Send(5, hello) }),
 		"keeps one-sided links":       inEachCycle(func(v *viewer, _ protocol.Env) { v.view = v.view[:1] }),
 		"that node itself":            withID(func(_ *viewer, e protocol.Env) protocol.NodeID { return e.ID() }),
 		"node 2 twice":                withID(func(v *viewer, _ protocol.Env) protocol.NodeID { return v.view[0] }),

@@ -57,7 +57,7 @@ var listingMembers = &settings.Need{
 	Error: func(what string, n *settings.Network) error {
 		name := n.Protocol.Membership().Name
 		return problem.Usagef("membership %s reports only its view, so %s does not apply", name, what).
-			WithHint("dead_links and view_accuracy show how soon it drops crashed nodes; or declare a metric of your own")
+			WithHint("dead_links and view_accuracy show how soon it drops crashed nodes")
 	},
 }
 

@@ -224,7 +224,8 @@ func (s *simulation) create(i int) error {
 		Examples: s.learning.shareOf(i),
 	})
 
-	if err == nil && s.members.guard != nil { // the contacts may be a view of the node, and so are valid only after Init
+	// The contacts may share the memory of the node, and so are valid only after Init.
+	if err == nil && s.members.guard != nil {
 		s.members.guard.noteContacts(gossip.NodeID(i+1), contacts)
 	}
 	return err

@@ -108,7 +108,9 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 		b = appendNumber(b, "weight", p.SumWeight.Weight)
 	case gossip.MembersContent:
-		b = appendField(b, "members", int64(len(p.Control.Members.List)))
+		if p.Kind.Declared == nil { // the packets of a user's membership have only a body
+			b = appendField(b, "members", int64(len(p.Control.Members.List)))
+		}
 	case gossip.StateContent:
 		b = appendField(b, "entries", int64(len(p.Control.State.Entries)))
 	case gossip.ValueContent:

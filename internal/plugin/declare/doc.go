@@ -3,5 +3,7 @@
 //
 //	row, err := declare.Added(usersProtocol)
 //
+// AddedMembership does the same for a user's membership, whose Behavior it wraps in a gossip.Membership.
+//
 // This package is not a part of the core, because it uses reflection for the bodies of packets.
 package declare

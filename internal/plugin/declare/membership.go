@@ -50,7 +50,8 @@ func AddedMembership(p protocol.Protocol) (row gossip.MembershipInfo, err error)
 
 // checkMembership refuses the parts of a declaration that mean nothing for a membership.
 func checkMembership(p protocol.Protocol) error {
-	unused := setFields(p, "Name", "Summary", "Doc", "Source", "Params", "Kinds", "Metrics", "New", "Prepare", "Periodic")
+	unused := setFields(p,
+		"Name", "Summary", "Doc", "Source", "Params", "Kinds", "Metrics", "New", "Prepare", "Periodic")
 	if unused != nil {
 		return fmt.Errorf("a membership spreads no messages, so it cannot set %s", text.And(unused))
 	}

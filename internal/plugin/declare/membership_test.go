@@ -83,6 +83,7 @@ func TestAppendIDsFindsEveryNodeID(t *testing.T) {
 		ByName:   map[string]*protocol.NodeID{"a": new(protocol.NodeID(4)), "b": nil},
 		Children: []tree{{Next: &tree{Pair: [2]protocol.NodeID{5, 6}}}},
 	}
-	assert.Equal(t, []protocol.NodeID{7, 1, 2, 3, 4, 5, 6}, newAppendIDs(reflect.TypeOf(body))([]protocol.NodeID{7}, body))
+	appendIDs := newAppendIDs(reflect.TypeOf(body))
+	assert.Equal(t, []protocol.NodeID{7, 1, 2, 3, 4, 5, 6}, appendIDs([]protocol.NodeID{7}, body))
 	assert.Nil(t, newAppendIDs(reflect.TypeFor[map[string][]uint32]()))
 }

@@ -55,7 +55,8 @@ func DeclareMembership(p protocol.Protocol) (gossip.MembershipInfo, error) {
 		owner := catalog.AddedOwnerOfMetric(m.Name)
 		isTaken := (owner != "" && owner != p.Name) || catalog.AddedProtocolWithMetric(m.Name) != ""
 		if isTaken {
-			return row, fmt.Errorf("membership %q: %s already has a metric %s; choose another name", p.Name, owner, m.Name)
+			return row, fmt.Errorf("membership %q: %s already has a metric %s; choose another name",
+				p.Name, owner, m.Name)
 		}
 	}
 	return row, nil
