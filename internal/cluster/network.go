@@ -36,7 +36,7 @@ func (n *Network) Record() record.Network { return n.record.Clone() }
 // LogPath returns where a node writes its log.
 func (n *Network) LogPath(id int) string { return n.dir.LogPath(id) }
 
-// ProtocolPanic returns the error of the first node that has ended with a panic in a user's protocol, or nil.
+// ProtocolPanic returns the error of the first node that has ended with a panic in a user's code, or nil.
 func (n *Network) ProtocolPanic() error {
 	for _, node := range n.record.Nodes {
 		if err := host.ProtocolPanic(n.dir, &n.record, node.ID); err != nil {

@@ -76,9 +76,9 @@ func LogStamps(d statedir.NetworkDir) map[string]FileStamp {
 	return stamps
 }
 
-// ProtocolPanic returns an error if a node runs a user's protocol, and its log ends with a panic.
+// ProtocolPanic returns an error if a node runs a user's protocol or membership, and its log ends with a panic.
 func ProtocolPanic(d statedir.NetworkDir, network *record.Network, id int) error {
-	if !network.ProtocolInfo().IsAdded {
+	if !network.HasUsersCode() {
 		return nil
 	}
 

@@ -38,7 +38,7 @@ func Program(executable string) (string, error) {
 
 // nodeCommand returns the program that runs a node, and its arguments before the flags. It prefers the program
 // gossip-node in the directory of gossip. It falls back to `gossip node` if there is no gossip-node of the same build,
-// or if a user has added a protocol to gossip, because gossip-node lacks such protocols.
+// or if a user has added a protocol or a membership to gossip, because gossip-node lacks these.
 func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	program, err := Program(executable)
 	if err != nil {

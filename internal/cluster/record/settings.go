@@ -18,6 +18,12 @@ func (r Network) ProtocolInfo() gossip.ProtocolInfo {
 	return row
 }
 
+// HasUsersCode reports whether a user has added the network's protocol or membership to this program.
+func (r Network) HasUsersCode() bool {
+	membership, _ := catalog.LookupMembership(r.Membership)
+	return r.ProtocolInfo().IsAdded || membership.IsAdded
+}
+
 // SpreadsMessages returns nil if the protocol spreads messages. Any other protocol computes something, and its nodes
 // refuse messages. SpreadsMessages then returns an error that says so to the user.
 func (r Network) SpreadsMessages() error {

@@ -41,7 +41,7 @@ func (n *Node) CheckAt(from NodeID, p *Packet) error {
 	case p.Kind.Content == StateContent:
 		return c.State.Check()
 	case p.Kind.OfMembership():
-		return n.checkMembers(from, c.Members)
+		return n.checkMembers(from, p)
 	case p.Kind.Content == SyncContent:
 		return c.Sync.check()
 	}
@@ -78,20 +78,26 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 }
 
 // checkMembers refuses IDs that no node of the network can have. So no list of members can outgrow MaxNodes.
-func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
+func (n *Node) checkMembers(from NodeID, p *Packet) error {
 	largest := NodeID(n.arena.cfg.MaxNodes)
 	switch {
-	case p == nil:
+	case p.Control.Members == nil:
 		return errNoContent
 	case from < 1 || from > largest || from == n.id:
 		return fmt.Errorf("sender %d is not another node of this network", from)
 	}
 
-	for _, d := range p.List {
+	for _, d := range p.Control.Members.List {
 		hasValidIDs := d.ID >= 1 && d.ID <= largest && d.Accuser <= largest // the Accuser may be 0
 		if !hasValidIDs || d.State > Left {
 			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",
 				d.ID, largest, Left)
+		}
+	}
+
+	for _, id := range p.NamedInBody() {
+		if id > largest {
+			return fmt.Errorf("the body of %s names node %d, but the largest ID is %d", p.Kind.Verb, id, largest)
 		}
 	}
 	return nil

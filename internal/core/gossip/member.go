@@ -1,6 +1,9 @@
 package gossip
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // MemberState is the state of a member in the list of one node.
 type MemberState uint8
@@ -82,6 +85,16 @@ const (
 
 // Datagram reports whether the packet travels without a link.
 func (p *Packet) Datagram() bool { return p.Kind.OfMembership() && p.Control.Members.Datagram }
+
+// NamedInBody returns the nodes that the body of a packet names, ascending and each once; see PacketKind.AppendIDs.
+func (p *Packet) NamedInBody() []NodeID {
+	if p.Kind.AppendIDs == nil {
+		return nil
+	}
+	ids := p.Kind.AppendIDs(nil, p.Control.Body)
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
 
 // The header sizes of one packet in bytes, including the IPv4 header. The TCP header includes the timestamp option, as
 // on Linux.

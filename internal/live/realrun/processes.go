@@ -82,9 +82,9 @@ type processes struct {
 // run starts a network, measures it, and always stops it. The network's state is in a temporary directory. If this
 // process is killed, the nodes exit too; a paused node exits as soon as it resumes.
 func (p *processes) run(ctx context.Context) (outcome, error) {
-	// A protocol that a user has added may have mistakes. The simulator explains them, whereas real nodes would only
+	// A user's protocol or membership may have mistakes. The simulator explains them, whereas real nodes would only
 	// time out.
-	if p.Protocol.Info().IsAdded {
+	if p.Protocol.HasUsersCode() {
 		if err := sim.TryOnce(ctx, p.Protocol); err != nil {
 			return outcome{}, err
 		}

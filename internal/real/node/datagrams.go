@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/blame"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -35,9 +36,14 @@ func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []
 // sendOfMembership sends a packet of the membership. On a link, the outbox may grow to twice its usual limit for this
 // packet. If the packet were dropped, a slow peer could conclude that this node is dead.
 func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
+	if d.hasAddedMembership {
+		defer blame.Membership(d.cfg.Protocol.Membership().Name) // encoding a body can run the user's code
+		d.warnIfUnheardOf(to, p.Kind)
+	}
+
 	d.traffic.MemberSent++
 	d.traffic.MemberBytesSent += int64(wire.Size(p))
-	d.line = d.appendAddresses(d.line[:0], p.Control.Members.List)
+	d.line = d.appendAddresses(d.line[:0], &p)
 	d.line = wire.AppendPacket(d.line, p)
 	d.encoded = gossip.Packet{} // d.line has been overwritten, so send cannot reuse the cached encoding
 

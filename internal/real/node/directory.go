@@ -62,15 +62,36 @@ func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
 	}
 }
 
-// appendAddresses appends the /AT line that precedes a packet. It lists the addresses of this node and the members.
-func (d *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
+// appendAddresses appends the /AT line that precedes a packet of the membership. The line has the address of this
+// node, and the known addresses of the nodes that the packet names.
+func (d *driver) appendAddresses(b []byte, p *gossip.Packet) []byte {
 	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, d.cfg.ID, d.cfg.Addr)
-	for _, m := range members {
-		if addr := d.overlay.directory.addr(m.ID); addr != "" && !m.State.Gone() {
-			b = fmt.Appendf(b, " %d=%s", m.ID, addr)
+	for _, m := range p.Control.Members.List {
+		if !m.State.Gone() {
+			b = d.overlay.directory.appendEntry(b, m.ID)
 		}
 	}
+	for _, id := range p.NamedInBody() {
+		b = d.overlay.directory.appendEntry(b, id)
+	}
 	return append(b, '\n')
+}
+
+// appendEntry appends " ID=HOST:PORT", or nothing if the address is not known.
+func (d *directory) appendEntry(b []byte, id gossip.NodeID) []byte {
+	addr := d.addr(id)
+	if addr == "" {
+		return b
+	}
+	return fmt.Appendf(b, " %d=%s", id, addr)
+}
+
+// warnIfUnheardOf logs that a user's membership sends a packet to a node whose address is not known.
+func (d *driver) warnIfUnheardOf(to gossip.NodeID, kind *gossip.PacketKind) {
+	if _, isKnown := d.overlay.directory.find(to); !isKnown {
+		d.cfg.Log.Warn("the membership sends to a node without a known address; see go doc gossip/protocol Viewer",
+			"peer", to, "kind", kind.Name)
+	}
 }
 
 // learnAddresses handles the payload of an /AT line. Any node can supply an address that is not known yet, but only a

@@ -25,6 +25,8 @@ type driver struct {
 	overlay  *overlay // nil without a membership
 	samplers sample.Samplers
 
+	hasAddedMembership bool // the cached value of MembershipInfo.IsAdded
+
 	clock     clock
 	timers    gossip.Timers
 	alarm     *time.Timer // calls fireTimers when the first timer is due
@@ -94,6 +96,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 	var peers gossip.Peers = &d.peers
 	if cfg.hasMembership() {
 		d.overlay = new(overlay)
+		d.hasAddedMembership = cfg.Protocol.Membership().IsAdded
 		peers = &d.overlay.contacts
 	}
 	if d.core, err = cfg.newCore(peers, d); err != nil {
@@ -122,11 +125,13 @@ func (d *driver) fireTimers() {
 	}
 	for {
 		timer, due := d.timers.Due(d.clock.now)
-		if !due {
+		switch {
+		case !due:
 			d.setAlarm()
 			return
-		}
-		if !d.postpone(timer) {
+		case timer == sweepTimer:
+			d.setSweepTimer()
+		case !d.postpone(timer):
 			d.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
 		}
 	}

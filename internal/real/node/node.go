@@ -193,7 +193,7 @@ func (n *Node) start(d *driver) {
 func (n *Node) do(f func(d *driver)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.driver.protocol.IsAdded {
+	if n.driver.protocol.IsAdded || n.driver.hasAddedMembership {
 		defer blame.LogPanic(n.cfg.Log, n.driver.protocol.Name)
 	}
 

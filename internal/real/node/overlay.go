@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -35,6 +36,8 @@ const (
 	idleTime = 2 * time.Second
 	// maxLinksToOne bounds the links to one node. It allows one link in each direction, and two that are being closed.
 	maxLinksToOne = 4
+	// sweepTimer is the driver's own timer. The core does not use this number.
+	sweepTimer gossip.Timer = math.MaxUint8
 )
 
 var errOwnPeers = errors.New("cannot change peers: this node's membership protocol chooses them")
@@ -52,6 +55,9 @@ func (d *driver) join(peers []wire.Peer) {
 
 	d.setConditions(peers)
 	d.step(gossip.Event{Kind: gossip.Join, IsLate: d.cfg.JoinsLate})
+	if d.hasAddedMembership {
+		d.setSweepTimer()
+	}
 
 	// A durable node fetches what its journal may lack. With standing links, followPeers does that for each new peer.
 	if d.journal != nil && !d.cfg.Protocol.StandingLinks() {
@@ -244,6 +250,12 @@ func (d *driver) followPeers() {
 			d.catchUp(p.id)
 		}
 	}
+}
+
+// setSweepTimer schedules a sweep. Any timer causes one, but a user's membership and its protocol may set no timers.
+func (d *driver) setSweepTimer() {
+	d.timers.Set(d.clock.now+idleTime, sweepTimer)
+	d.setAlarm()
 }
 
 // sweep closes idle links, and forgets the addresses that are not needed.
