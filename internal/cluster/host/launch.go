@@ -159,6 +159,12 @@ func (l *localLaunch) lacksJournal(id int) bool {
 
 // prepare finds the program, and makes the files that all new nodes share.
 func (l *localLaunch) prepare(ctx context.Context) (err error) {
+	if runsThisProgram := l.host.Executable == ""; runsThisProgram {
+		if err := l.next.CheckKnown(); err != nil {
+			return err
+		}
+	}
+
 	proc.WithholdInheritedFiles()
 	if l.command, err = nodeCommand(ctx, l.host.Executable); err != nil {
 		return err

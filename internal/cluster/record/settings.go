@@ -24,6 +24,25 @@ func (r Network) HasUsersCode() bool {
 	return r.ProtocolInfo().IsAdded || membership.IsAdded
 }
 
+// CheckKnown returns an error if this program lacks the network's protocol or membership, and so cannot run its nodes.
+func (r Network) CheckKnown() error {
+	_, protocolErr := catalog.LookupProtocol(r.Protocol)
+	_, membershipErr := catalog.LookupMembership(r.Membership)
+
+	var missing string
+	switch {
+	case protocolErr != nil:
+		missing = "protocol " + r.Protocol
+	case membershipErr != nil:
+		missing = "membership " + r.Membership
+	default:
+		return nil
+	}
+	return &problem.Error{
+		Text: fmt.Sprintf("network %q uses the %s, which this program lacks", r.Network, missing),
+		Hint: "use the program that has the " + missing + ", on every host"}
+}
+
 // SpreadsMessages returns nil if the protocol spreads messages. Any other protocol computes something, and its nodes
 // refuse messages. SpreadsMessages then returns an error that says so to the user.
 func (r Network) SpreadsMessages() error {
