@@ -169,11 +169,7 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	}
 
 	readyAt := time.Now()
-	warmup := p.Protocol.Settle()
-	if p.Settle != nil {
-		warmup = *p.Settle
-	}
-	if !wait.Sleep(ctx, warmup) {
+	if !wait.Sleep(ctx, p.warmup()) {
 		return real, ctx.Err()
 	}
 
@@ -196,6 +192,20 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 		err = p.measureDetection(ctx, crash, &real.Result)
 	}
 	return real, err
+}
+
+// warmup returns how long the nodes run before the workload begins. A user's membership gets as long as in a
+// simulation, because its overlay may need that time to leave the topology.
+func (p *processes) warmup() time.Duration {
+	if p.Settle != nil {
+		return *p.Settle
+	}
+
+	warmup := p.Protocol.Settle()
+	if p.Protocol.Membership().IsAdded {
+		warmup += time.Duration(p.Protocol.SettlePeriods()) * p.Protocol.Period()
+	}
+	return warmup
 }
 
 // runWorkload lets the protocol do its task, and records how the run ended.

@@ -98,7 +98,7 @@ func protocolOptionRows() []Row {
 		{
 			Name: "settle",
 			Help: "warm-up `time` before the run starts, for a membership or a protocol that builds a mesh, like 30s " +
-				"(default: at least 10 membership periods, plus what the protocol needs)",
+				"(default: at least 10 membership periods, plus what the protocol or your own membership needs)",
 			Domain:  Between(DurationValue, "0s", "24h"),
 			Example: "3s",
 			For:     Sweeps,
