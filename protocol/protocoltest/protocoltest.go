@@ -1,4 +1,5 @@
-// Package protocoltest is the conformance suite for protocols. It needs no sockets, and runs in virtual time:
+// Package protocoltest is the conformance suite for protocols and memberships. It needs no sockets, and runs in
+// virtual time:
 //
 //	func TestConformance(t *testing.T) { protocoltest.Check(t, myProtocol, "fanout=1 delay=1s") }
 package protocoltest
@@ -27,18 +28,24 @@ import (
 // Later releases may find more mistakes.
 func Check(t *testing.T, p protocol.Protocol, variants ...string) {
 	t.Helper()
+	t.Cleanup(func() { suggestCheckMembership(t, p) })
 	row, err := scenario.DeclareProtocol(p)
-	if err != nil {
-		t.Fatalf("%v\n%s", err, problem.HintOf(err))
-	}
+	stopAtError(t, err)
 
 	// Before the full suite, make a few small runs of each variant, and stop at the first mistake.
-	const defaults = "" // the variant without parameters
 	for _, variant := range append([]string{defaults}, variants...) {
-		if err := sim.Try(gossiptest.NewProtocol(t, row, variant)); err != nil {
-			t.Fatalf("%v\n%s", err, problem.HintOf(err))
-		}
+		stopAtError(t, sim.Try(gossiptest.NewProtocol(t, row, variant)))
 	}
 
 	t.Run(p.Name, func(t *testing.T) { gossiptest.CheckProtocol(t, row, variants...) })
+}
+
+// defaults is the variant without parameters.
+const defaults = ""
+
+func stopAtError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, problem.HintOf(err))
+	}
 }

@@ -34,7 +34,7 @@ func groups() [][2]string {
 		{"judge", toModel + " topology real"},
 		{"live", toModel + " topology sim study web real cluster"},
 		{"test", "base protocol core plugin"},
-		{"protocoltest", "base protocol sim study test"},
+		{"protocoltest", "base protocol plugin sim study test"},
 	}
 }
 

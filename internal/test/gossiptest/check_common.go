@@ -11,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/base/blame"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -97,7 +96,7 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		for _, from := range []gossip.NodeID{e.from, e.from, stranger, s.drawNode()} {
 			s.inject(route{from, e.to}, e.line)
 		}
-		for _, line := range mutations(s.random, e.line) {
+		for _, line := range slices.Concat(s.oddLines(e), mutations(s.random, e.line)) {
 			s.inject(e.route, line)
 			s.inject(route{stranger, s.drawNode()}, line)
 		}
@@ -116,9 +115,9 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 func (s *schedule) inject(r route, line []byte) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			s.t.Fatalf("the line %q from node %d makes node %d panic: %v; a body's Validate must refuse all that "+
-				"Receive cannot handle, and Receive must expect any packet from any node at any time\n%s",
-				line, r.from, r.to, cause, blame.PlaceOfPanic())
+			s.t.Fatalf("the line %.200q from node %d makes node %d panic: %v; a body's Validate must refuse all "+
+				"that Receive cannot handle, and Receive must expect any packet from any node at any time\n%s",
+				line, r.from, r.to, cause, hintForPanic(cause))
 		}
 	}()
 

@@ -42,10 +42,32 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 	for _, p := range params {
 		checkPercentSign(t, p)
 		checkWrongValues(t, s, p)
+	}
+
+	if s.Protocol.IsAdded || s.Membership.IsAdded {
+		params = withImpliedBounds(params)
+	}
+	for _, p := range params {
 		for _, value := range extremeValues(p) {
 			checkExtremeValue(t, s, params, param.Setting{Name: p.Name, Value: value})
 		}
 	}
+}
+
+// withImpliedBounds narrows each parameter to the bounds of the parameters that limit it. So a user who sets AtMost
+// need not repeat the Max of the other parameter.
+func withImpliedBounds(params []param.Param) []param.Param {
+	params = slices.Clone(params)
+	for i := range params {
+		p := &params[i]
+		if p.NotAbove != "" {
+			p.Max = min(p.Max, params[param.Index(params, p.NotAbove)].Max)
+		}
+		if p.NotBelow != "" {
+			p.Min = max(p.Min, params[param.Index(params, p.NotBelow)].Min)
+		}
+	}
+	return params
 }
 
 // checkPercentSign checks that a value may end in "%" only if the unit is percent, and that the sign does not change

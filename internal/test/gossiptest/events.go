@@ -48,8 +48,24 @@ func (n *Network) Step(id gossip.NodeID, ev gossip.Event) {
 	}
 
 	for _, peer := range slices.Compact(unreachable) {
-		n.Step(id, gossip.Event{Kind: gossip.LinkDown, Peer: peer})
+		n.failDial(id, peer)
 	}
+}
+
+// failDial tells a node at once that it cannot open a link. The node may react with another packet that fails.
+func (n *Network) failDial(id, peer gossip.NodeID) {
+	const maxFailedDials = 1000
+	if peer == 0 { // a damaged packet has named no node, and a LinkDown needs one
+		return
+	}
+	if n.failedDials == maxFailedDials {
+		n.t.Fatalf("node %d keeps dialing nodes that it cannot reach, such as node %d: in LinkChanged, do not send to "+
+			"such a node again, but wait for a timer", id, peer)
+	}
+
+	n.failedDials++
+	n.Step(id, gossip.Event{Kind: gossip.LinkDown, Peer: peer})
+	n.failedDials--
 }
 
 // Receive gives a node a packet at once, as if another node had sent it.
@@ -136,7 +152,14 @@ func (n *Network) Elapse(span time.Duration) {
 
 // maxWait returns the longest virtual time that ElapseUntil waits. It is far more than any protocol of the catalog
 // needs, even if only the protocol's slowest cycle repairs a loss.
-func (n *Network) maxWait() time.Duration { return max(3*time.Minute, 40*n.protocol.MaxInterval()) }
+func (n *Network) maxWait() time.Duration {
+	wait := max(3*time.Minute, 40*n.protocol.MaxInterval())
+	if n.protocol.Membership().IsAdded { // it may be much slower than those of the catalog
+		warmup := time.Duration(n.protocol.SettlePeriods()) * n.protocol.Period()
+		wait = max(wait, 4*warmup)
+	}
+	return wait
+}
 
 // ElapseUntil lets time pass until a condition holds, for maxWait at most. It reports whether the
 // condition holds.

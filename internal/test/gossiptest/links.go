@@ -118,7 +118,9 @@ func (n *Network) dropPackets(l *link) {
 // send puts a packet on a link. It reports false if the link is down, its outbox is full, or the receiver is down. A
 // packet that PacketFaults drops counts as sent.
 func (n *Network) send(l *link, p gossip.Packet) (isSent bool) {
-	if !l.isUp || l.isOutboxFull || n.isDown(l.to) {
+	// As on a real node, a membership's packet to the node itself finds no link. A damaged packet can cause one.
+	isToItself := l.from == l.to && n.protocol.Membership().IsAdded
+	if !l.isUp || l.isOutboxFull || n.isDown(l.to) || isToItself {
 		n.mass.remove(p.Mass())
 		return false
 	}

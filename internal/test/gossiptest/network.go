@@ -38,6 +38,8 @@ type Network struct {
 	busy   []*link        // the links that have packets in flight and are not held, in a deterministic order
 	timers []pendingTimer // ascending by time
 
+	failedDials int // the number of nested calls of failDial
+
 	mass       massBalance
 	transcript *strings.Builder // nil unless a transcript is recorded
 	codec      *codec           // nil if packets are handed over directly

@@ -27,6 +27,22 @@ func Params(text string) map[string]string {
 	return params
 }
 
+// WithFullNames turns the parameters of a membership, such as "view=5", into "cyclon_view=5". It accepts full names too.
+func WithFullNames(t testing.TB, row gossip.MembershipInfo, variant string) string {
+	t.Helper()
+	settings := strings.Fields(variant)
+	for i, setting := range settings {
+		name, _, _ := strings.Cut(setting, "=")
+		switch {
+		case param.Has(row.Params, name):
+			settings[i] = row.FullName(setting)
+		case !param.Has(row.FullParams(), name):
+			t.Fatalf("membership %s has no parameter %q", row.Name, name)
+		}
+	}
+	return strings.Join(settings, " ")
+}
+
 // Row returns the catalog entry of a built-in protocol that has no Extension.
 func Row(p protocol.Protocol) gossip.ProtocolInfo { return declare.BuiltIn(p, gossip.Extension{}) }
 

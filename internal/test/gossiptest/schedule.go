@@ -22,14 +22,19 @@ type schedule struct {
 	isLossy   bool                  // links lose, duplicate and reorder packets while they are up
 }
 
-func newSchedule(t testing.TB, protocol *gossip.Protocol, seed uint64) *schedule {
+// emptySchedule returns a schedule without nodes.
+func emptySchedule(t testing.TB, protocol *gossip.Protocol, seed uint64) *schedule {
 	s := &schedule{
 		Network:   emptyNetwork(t, protocol, seed),
 		random:    rand.New(rand.NewPCG(seed, 99)),
 		published: map[gossip.Key]string{},
 	}
 	s.codec = new(codec)
+	return s
+}
 
+func newSchedule(t testing.TB, protocol *gossip.Protocol, seed uint64) *schedule {
+	s := emptySchedule(t, protocol, seed)
 	if !protocol.HasMembership() {
 		size := 2 + s.random.IntN(9)
 		s.edges = randomConnected(s.random, size)

@@ -48,6 +48,7 @@ func CheckProtocol(t *testing.T, row gossip.ProtocolInfo, variants ...string) {
 // The suite checks the row, the wire format and bad input as CheckProtocol does. It also checks that the nodes
 // form one overlay after joins, lost links, lost datagrams, crashes and departures, and that messages then
 // reach all of them. The protocol must be Reliable, and Periodic unless the membership has standing links.
+// A user's membership has to meet fewer demands; see viewerChecks.
 func CheckMembership(t *testing.T, row gossip.MembershipInfo, protocol gossip.ProtocolInfo, variants ...string) {
 	t.Helper()
 	membershipSuite(row, protocol, variants).run(t)
@@ -58,7 +59,7 @@ type suite struct {
 	checkRow    func(t testing.TB) // checks the row itself; the other checks run only if it passes
 	variants    []string           // the parameters of each variant; the first is empty, for the defaults
 	checks      []check
-	isAdded     bool // the row describes a user's protocol
+	isAdded     bool // the row describes a user's protocol or membership
 	newProtocol func(t testing.TB, variant string) *gossip.Protocol
 }
 
@@ -121,16 +122,23 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 func membershipSuite(row gossip.MembershipInfo, protocol gossip.ProtocolInfo, variants []string) suite {
 	s := suite{
 		checkRow: func(t testing.TB) { checkMembershipRow(t, row, protocol) },
+		isAdded:  row.IsAdded,
 		newProtocol: func(t testing.TB, variant string) *gossip.Protocol {
 			return NewProtocolOver(t, row, protocol, variant)
 		},
 	}
 
-	if row.Prepare != nil { // a row without Prepare stands for fixed peers, and has no code to check
-		s.variants = []string{""}
+	switch {
+	case row.Prepare == nil: // the row stands for fixed peers, and has no code to check
+		return s
+	case row.IsAdded:
+		s.checks = slices.Concat(commonChecks(), viewerChecks())
+	default:
 		s.checks = slices.Concat(commonChecks(), membershipChecks())
-		s.addVariants(variants)
 	}
+
+	s.variants = []string{""}
+	s.addVariants(variants)
 	return s
 }
 
@@ -224,10 +232,19 @@ func (s suite) seeds(t testing.TB, counts seedCounts) (numbers []int) {
 func failOnPanic(t testing.TB, run func()) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			t.Fatalf("panic: %v\n%s", cause, blame.PlaceOfPanic())
+			t.Fatalf("panic: %v\n%s", cause, hintForPanic(cause))
 		}
 	}()
 	run()
+}
+
+// hintForPanic returns the place of a panic, or the advice of a mistake that package declare has found. It must be
+// called from the deferred function.
+func hintForPanic(cause any) string {
+	if mistake, isBlamed := cause.(blame.Mistake); isBlamed {
+		return mistake.Err.Hint
+	}
+	return blame.PlaceOfPanic()
 }
 
 // logCommand logs how to repeat a test that has failed.
