@@ -2,6 +2,7 @@ package node
 
 import (
 	"log/slog"
+	"math"
 	"testing"
 	"time"
 
@@ -70,4 +71,28 @@ func TestSweepsNeedNoTimerOfTheMembership(t *testing.T) {
 		d.fireTimers()
 		assert.Greater(t, d.overlay.nextSweep, at)
 	}
+}
+
+// explosive is a body that can be neither sent nor received.
+type explosive struct{ Ratio float64 }
+
+func (explosive) Validate() error { panic("no luck") }
+
+func TestPanicsOfBodiesNameTheMembership(t *testing.T) {
+	t.Parallel()
+	d := driverWith(t, protocol.Protocol{
+		Name:  "fragile",
+		Kinds: []*protocol.Kind{{Name: "odd", Body: explosive{}}},
+		New:   func() protocol.Behavior { return timerless{} },
+	}, "dedup")
+	assert.PanicsWithError(t, "membership fragile panicked: no luck", func() {
+		_ = d.receiveDatagramBody(2, []byte("/AT:\n/XODD:[0] {}\n"))
+	})
+
+	kind := d.cfg.Protocol.Membership().Packets[0]
+	p := gossip.Packet{Kind: kind, Control: gossip.NewMemberContent(gossip.MemberPacket{})}
+	p.Control.Body = explosive{Ratio: math.NaN()}
+	const want = "membership fragile panicked: the body of a packet of kind odd cannot be encoded: " +
+		"json: unsupported value: NaN"
+	assert.PanicsWithError(t, want, func() { d.sendOfMembership(2, p) })
 }
