@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/stretchr/testify/require"
+
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -29,13 +31,11 @@ func (s *schedule) oddLines(e example) (lines [][]byte) {
 		},
 	}
 
+	p, err := wire.Decode(e.line, e.from, s.Node(e.to))
+	require.NoError(s.t, err, "node %d has accepted this line before", e.to)
+	body := reflect.ValueOf(p.Control.Body)
 	for _, length := range []int{0, 1, 2, longList} {
 		for _, nextID := range idSources {
-			p, err := wire.Decode(e.line, e.from, s.Node(e.to))
-			if err != nil {
-				s.t.Fatalf("node %d refuses the line %q, which it has accepted before: %v", e.to, e.line, err)
-			}
-			body := reflect.ValueOf(p.Control.Body)
 			p.Control.Body = reshaper{length: length, nextID: nextID}.copyOf(body).Interface()
 			lines = append(lines, bytes.TrimSuffix(wire.AppendPacket(nil, *p), []byte("\n")))
 		}

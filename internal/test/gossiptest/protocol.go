@@ -27,7 +27,7 @@ func Params(text string) map[string]string {
 	return params
 }
 
-// WithFullNames turns the parameters of a membership, such as "view=5", into "cyclon_view=5". It accepts full names too.
+// WithFullNames turns a variant of a membership, such as "view=5", into "cyclon_view=5". It accepts full names too.
 func WithFullNames(t testing.TB, row gossip.MembershipInfo, variant string) string {
 	t.Helper()
 	settings := strings.Fields(variant)

@@ -16,10 +16,8 @@ var Cyclon = protocol.Protocol{
 		protocol.Param{Name: "swap", Default: 4, Min: 1, AtMost: "view", Doc: "entries in a shuffle"}),
 	Kinds: []*protocol.Kind{shuffle, answer},
 	Prepare: func(v protocol.Values) (protocol.Setup, error) {
-		size, swap, cycle := v.Int("view"), v.Int("swap"), cycles.New(v)
-		return protocol.Setup{New: func() protocol.Behavior {
-			return &shuffler{size: size, swap: swap, cycle: cycle}
-		}}, nil
+		fresh := shuffler{size: v.Int("view"), swap: v.Int("swap"), cycle: cycles.New(v)}
+		return protocol.Setup{New: func() protocol.Behavior { return new(fresh) }}, nil
 	},
 }
 

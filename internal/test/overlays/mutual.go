@@ -11,15 +11,13 @@ import (
 var Mutual = protocol.Protocol{
 	Name: "mutual",
 	Params: append(cycles.Params(),
-		protocol.Param{Name: "peers", Default: 4, Min: 1, Max: 20, Doc: "peers that a node seeks; it accepts twice as many"},
+		protocol.Param{Name: "peers", Default: 4, Min: 1, Max: 20, Doc: "peers to seek; twice as many fit"},
 		protocol.Param{Name: "passive", Default: 12, Min: 1, Max: 100, Doc: "nodes in the passive view"}),
 	Kinds:   []*protocol.Kind{ask, accept, refuse, sample},
 	Metrics: []protocol.Metric{{Name: "spares", Unit: "nodes", Doc: "size of the passive view"}},
 	Prepare: func(v protocol.Values) (protocol.Setup, error) {
-		wanted, maxPassive, cycle := v.Int("peers"), v.Int("passive"), cycles.New(v)
-		return protocol.Setup{New: func() protocol.Behavior {
-			return &linker{wanted: wanted, maxPassive: maxPassive, cycle: cycle}
-		}}, nil
+		fresh := linker{wanted: v.Int("peers"), maxPassive: v.Int("passive"), cycle: cycles.New(v)}
+		return protocol.Setup{New: func() protocol.Behavior { return new(fresh) }}, nil
 	},
 }
 
