@@ -65,6 +65,16 @@ type Env interface {
 	// arrive through Behavior.Repaired.
 	PullFrom(peer NodeID)
 
+	// Cut returns a part of a stored message, for Send. The index is 0 to 255, and any needed different parts rebuild
+	// the message. With needed 1, each part is a whole copy, so a protocol can send copies in packets of its own Kinds.
+	Cut(i, index, needed int) Part
+	// Deliver rebuilds and stores the message of the last part, if enough of the parts belong to it. It skips repeated
+	// parts, and those of other messages or texts, so call it with all parts of a message whenever one arrives. It
+	// returns the position of the message, or -1 if the node still lacks it, and whether this call has stored it.
+	//
+	// The message gets the path of the last part. Deliver calls no method of the Behavior, not even Delivered.
+	Deliver(parts ...Part) (i int, isNew bool)
+
 	// SetTimer makes a timer fire once, at a time such as e.Now()+delay. It does not cancel earlier settings of the
 	// same timer. If only the last setting should count, use an Alarm.
 	SetTimer(t Timer, at time.Duration)

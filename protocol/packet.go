@@ -1,7 +1,7 @@
 package protocol
 
-// Kind declares a kind of packet, which carries notices, a body, or nothing. Kinds are compared by address, so declare
-// each as a variable:
+// Kind declares a kind of packet, which carries notices, a body, a part of a message, or nothing. Kinds are compared by
+// address, so declare each as a variable:
 //
 //	var count = &protocol.Kind{Name: "count", Body: 0}
 type Kind struct {
@@ -23,6 +23,10 @@ type Kind struct {
 	//
 	// The fault corrupt never changes a body, and the fault drop withholds it only if the Role is Announcement.
 	Body any
+
+	// Part says that the packet carries a [Part] of a message, besides its Body if it has one. Such a packet counts as
+	// payload, as a copy does, and has neither Notices nor a Role.
+	Part bool
 
 	// Role says what the packet is for. It is optional.
 	Role Role
@@ -55,11 +59,12 @@ const (
 	Feedback
 )
 
-// Packet is a control packet. It has only the content that its Kind declares.
+// Packet is a packet of the protocol. It has only the content that its Kind declares.
 type Packet struct {
 	Kind    *Kind
 	Notices []Notice
 	Body    any // a value of the same type as Kind.Body
+	Part    Part
 }
 
 // Notice says something about one message.

@@ -9,6 +9,7 @@
 //	bloom       Bloom filters with a planned false-positive rate
 //	dataset     training and test rows, and their shares
 //	wire        the codec of the line protocol
+//	erasure     the Reed-Solomon code of the parts of messages
 //	signing     the Ed25519 keys and signatures of messages
 //	shortflate  DEFLATE for short data
 //	slab        block allocation

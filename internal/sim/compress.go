@@ -214,17 +214,19 @@ func (b *batches) saving(batch []*batchedPacket) int {
 const minFrame = 16
 
 // setKey sets b.key to the key of a batch in b.savings. It reports whether the batch has a key, which requires that
-// all its packets carry long texts.
+// all its packets carry long texts or pieces, and nothing else.
 func (b *batches) setKey(batch []*batchedPacket) bool {
 	b.key = b.key[:0]
 	for _, p := range batch {
 		m := p.packet.Message
-		if !p.packet.Kind.Payload() || len(m.Text) < minLongText {
+		hasBody := p.packet.Control != nil
+		if !p.packet.Kind.Payload() || hasBody || p.packet.TextBytes() < minLongText {
 			return false
 		}
 		b.key = binary.AppendVarint(b.key, m.Time)
 		b.key = binary.AppendUvarint(b.key, uint64(m.Origin))
-		b.key = binary.AppendUvarint(b.key, uint64(len(m.Text))) // a changed text has another length
+		b.key = binary.AppendUvarint(b.key, uint64(m.TextSize()))    // a changed text has another length
+		b.key = binary.AppendUvarint(b.key, uint64(p.packet.Number)) // each part has other bytes
 	}
 	return true
 }

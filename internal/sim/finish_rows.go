@@ -66,10 +66,10 @@ func (s *simulation) listDeliveries(numbers []int, accepted int) (held Deliverie
 
 // setCopiesOfNodes sets what the request needs of the values traffic and duplicates.
 func (s *simulation) setCopiesOfNodes(r *Result, held Deliveries) {
-	perMessage := func(count func(i int) int) iter.Seq2[int, float64] {
+	perMessage := func(count func(i int) float64) iter.Seq2[int, float64] {
 		return func(yield func(int, float64) bool) {
 			for _, id := range held.Nodes {
-				if !yield(id, float64(count(id-1))/float64(len(held.Messages))) {
+				if !yield(id, count(id-1)/float64(len(held.Messages))) {
 					return
 				}
 			}
@@ -84,8 +84,10 @@ func (s *simulation) setCopiesOfNodes(r *Result, held Deliveries) {
 	}
 
 	q, details := s.cfg.Request, s.tally.details
-	r.SetNodeValue(q, "traffic", perMessage(func(i int) int { return int(details.sentCopies[i]) }))
-	r.SetNodeValue(q, "duplicates", perMessage(func(i int) int { return details.arrivedAt(i) - fromPeers[i] }))
+	sent := func(i int) float64 { return details.sentCopies[i] }
+	duplicates := func(i int) float64 { return spread.Duplicates(details.arrivedAt(i), fromPeers[i]) }
+	r.SetNodeValue(q, "traffic", perMessage(sent))
+	r.SetNodeValue(q, "duplicates", perMessage(duplicates))
 }
 
 // measureMessage returns the metrics of Config.Messages[index] alone. held has only its deliveries, and crashed is the
@@ -104,8 +106,8 @@ func (s *simulation) measureMessage(index int, held Deliveries, crashed int) *Re
 		r.Set(name, value)
 	}
 	size, _ := s.measuredAudience()
-	r.Set("traffic", spread.Traffic(copies.sent-copies.sentByOutsiders, 1, size))
-	r.Set("payload_messages", float64(copies.sent))
+	r.Set("traffic", spread.Traffic(copies.sentCopies, 1, size))
+	r.Set("payload_messages", float64(copies.sentPackets))
 	r.SetDeliveries(s.cfg.Request, held)
 	return r
 }

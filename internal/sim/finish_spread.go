@@ -46,7 +46,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}
-	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOutsiders, accepted, size))
+	r.Set("traffic", spread.Traffic(s.tally.sentCopies, accepted, size))
 
 	if s.tally.countsChanged {
 		s.setChangedMetrics(r, numbers)
@@ -110,8 +110,8 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) {
 		}
 	}
 
-	measured.AddCopies(int(t.arrived - t.arrivedAtDead))
-	measured.AddCrashed(int(t.arrivedAtDead), crashedDeliveries)
+	measured.AddCopies(t.arrived - t.arrivedAtDead)
+	measured.AddCrashed(t.arrivedAtDead, crashedDeliveries)
 }
 
 // isMeasured reports whether the metrics count the message and the node of the k-th delivery.

@@ -52,7 +52,7 @@ func (t *tally) indexOf(m *gossip.Message) int32 {
 // isChanged reports whether the text of m differs from the text that its origin published.
 func (t *tally) isChanged(m *gossip.Message) bool {
 	original := t.messages[t.indexOf(m)].original
-	return m != original && m.Text != original.Text
+	return m != original && !m.HasTextOf(original)
 }
 
 // addDelivery notes that the node with index i has received a message for the first time, from a peer or a client.
@@ -118,7 +118,7 @@ func (t *tally) nodeEnded(i uint32) {
 	}
 
 	t.deliveriesAtCrash[i] = int32(len(t.deliveries))
-	t.arrivedAtDead += int64(t.copiesByNode[i])
+	t.arrivedAtDead += t.copiesByNode[i]
 	t.copiesByNode[i] = 0
 	if t.details != nil {
 		t.details.nodeEnded(i)

@@ -106,6 +106,8 @@ func (o *observedNode) PullFrom(protocol.NodeID)              { panic(o.refusal(
 func (o *observedNode) DropTimer(protocol.Timer)              { panic(o.refusal("DropTimer")) }
 
 func (o *observedNode) SetTimer(protocol.Timer, time.Duration) { panic(o.refusal("SetTimer")) }
+func (o *observedNode) Cut(int, int, int) protocol.Part        { panic(o.refusal("Cut")) }
+func (o *observedNode) Deliver(...protocol.Part) (int, bool)   { panic(o.refusal("Deliver")) }
 
 func (o *observedNode) SendNotice(protocol.NodeID, *protocol.Kind, protocol.Notice) {
 	panic(o.refusal("SendNotice"))

@@ -51,7 +51,7 @@ func (s *simulation) countOf(m Metric, r *Result) (total float64, unit time.Dura
 	t := &s.tally
 	switch m.Name {
 	case "traffic":
-		return float64(t.payload.packets - t.sentByOutsiders), s.timeUnit()
+		return t.sentCopies, s.timeUnit()
 	case "sent_bytes":
 		return float64(t.payload.bytes + t.control.bytes + t.membership.bytes - t.warmupMembers.bytes), s.timeUnit()
 	case "member_load":

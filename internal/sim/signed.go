@@ -14,17 +14,12 @@ func signerOf(cfg Config) gossip.Signer {
 }
 
 // countRejected counts a copy that is not authentic, and undoes the arrival that countReceived has counted for it.
+// For a message that was rebuilt, that is the arrival of the parts that it needed.
 func (t *tally) countRejected(node uint32, p *gossip.Packet) {
 	if !t.sim.audience.measures(node) || t.isOfWarmup(p) {
 		return
 	}
 
 	t.rejected++
-	t.arrived--
-	if t.copiesByNode != nil {
-		t.copiesByNode[node]--
-	}
-	if t.details != nil {
-		t.countArrivedInDetail(node, p, -1)
-	}
+	t.addArrived(node, p, -1)
 }

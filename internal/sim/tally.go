@@ -15,19 +15,20 @@ type tally struct {
 	events int64 // the number of events that the nodes have handled
 	lost   int64 // the number of packets that were lost
 
-	payload         packetCount // the packets sent that carry a message
-	control         packetCount // the packets sent that carry no message
-	membership      packetCount // the packets sent by the membership; part of neither payload nor control
-	between         packetCount // the packets of any kind that were sent to another zone
-	betweenMembers  int64       // the number of membership packets that were sent to another zone
-	warmupMembers   packetCount // the membership packets that were sent during the warm-up messages
-	joinedBatch     int64       // the number of payload and control packets that left together with an earlier packet
-	sentByOutsiders int64       // the number of payload packets that were sent by nodes outside the audience
+	payload        packetCount // the packets sent that carry a message or a part of one
+	control        packetCount // the packets sent that carry no message
+	membership     packetCount // the packets sent by the membership; part of neither payload nor control
+	between        packetCount // the packets of any kind that were sent to another zone
+	betweenMembers int64       // the number of membership packets that were sent to another zone
+	warmupMembers  packetCount // the membership packets that were sent during the warm-up messages
+	joinedBatch    int64       // the number of payload and control packets that left together with an earlier packet
 
-	arrived       int64    // the number of copies of messages that arrived at measured nodes
-	arrivedAtDead int64    // the number of arrived copies whose receivers have crashed since
-	copiesByNode  []uint32 // the copies that arrived at each node since it started; nil if no node ever crashes
-	rejected      int64    // the number of copies that were not authentic; they do not count as arrived
+	// A part of a message counts as a fraction of a copy.
+	sentCopies    float64   // the number of copies of messages that measured nodes have sent
+	arrived       float64   // the number of copies that arrived at measured nodes
+	arrivedAtDead float64   // the number of arrived copies whose receivers have crashed since
+	copiesByNode  []float64 // the copies that arrived at each node since it started; nil if no node ever crashes
+	rejected      int64     // the number of copies that were not authentic; they do not count as arrived
 
 	details *details // nil unless the request needs them
 
@@ -138,8 +139,8 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	count := &t.control
 	if p.Kind.Payload() {
 		count = &t.payload
-		if !t.sim.audience.measures(from) {
-			t.sentByOutsiders++
+		if t.sim.audience.measures(from) {
+			t.sentCopies += p.Copies()
 		}
 	} else if p.Kind.OfMembership() {
 		count = &t.membership
@@ -162,10 +163,10 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	return size
 }
 
-// size returns the bytes of a packet on the wire. Most payload packets differ from the previous one only in the path,
-// so the size without the path is cached.
+// size returns the bytes of a packet on the wire. Most copies differ from the previous one only in the path, so
+// the size without the path is cached.
 func (t *tally) size(p *gossip.Packet) int {
-	if !p.Kind.Payload() {
+	if p.Kind.Content != gossip.MessageContent {
 		return t.controlSize(p)
 	}
 
@@ -183,14 +184,14 @@ func (t *tally) size(p *gossip.Packet) int {
 	return size
 }
 
-// sizedPacket is a packet without a message, and its sizes.
+// sizedPacket is a packet without a whole message, and its sizes.
 type sizedPacket struct {
 	packet             gossip.Packet
 	bytes, systemBytes int // see packetCount
 }
 
-// controlSize returns the bytes of a packet without a message. It caches the last result, because a node often sends
-// the same packet to several peers.
+// controlSize returns the bytes of a packet without a whole message. It caches the last result, because a node often
+// sends the same packet to several peers.
 func (t *tally) controlSize(p *gossip.Packet) int {
 	if p.Control == nil {
 		return wire.Size(*p)
@@ -258,13 +259,18 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 
 	t.addLoad(to)
 	if p.Kind.Payload() && t.sim.audience.measures(to) {
-		t.arrived++
-		if t.copiesByNode != nil {
-			t.copiesByNode[to]++
-		}
-		if t.details != nil {
-			t.countArrivedInDetail(to, p, 1)
-		}
+		t.addArrived(to, p, p.Copies())
+	}
+}
+
+// addArrived changes the number of copies of a packet's message that have arrived at a measured node.
+func (t *tally) addArrived(node uint32, p *gossip.Packet, copies float64) {
+	t.arrived += copies
+	if t.copiesByNode != nil {
+		t.copiesByNode[node] += copies
+	}
+	if t.details != nil {
+		t.countArrivedInDetail(node, p, copies)
 	}
 }
 
@@ -289,7 +295,7 @@ func (t *tally) resetCounts() {
 	t.betweenMembers = 0
 	t.warmupMembers = t.membership
 	t.joinedBatch = 0
-	t.sentByOutsiders = 0
+	t.sentCopies = 0
 	t.lost = 0
 
 	t.arrived, t.arrivedAtDead = 0, 0

@@ -125,7 +125,7 @@ func TestNodesNeedNoLargeLibrary(t *testing.T) {
 	for name, forbidden := range map[string]string{
 		"base/text":       "spf13/(cobra|pflag)",
 		"real/node":       "spf13/(cobra|pflag)",
-		"cmd/gossip-node": "spf13/cobra|gonum|gossip/topology|prometheus|hashicorp|toml",
+		"cmd/gossip-node": "spf13/cobra|gonum|gossip/topology|prometheus|hashicorp|toml|klauspost",
 	} {
 		require.NotEmpty(t, dependencies[name], name)
 		for _, dependency := range dependencies[name] {

@@ -24,6 +24,8 @@ func (n *Node) CheckAt(from NodeID, p *Packet) error {
 	switch p.Kind.Content {
 	case MessageContent:
 		return n.checkMessage(from, p)
+	case PartContent:
+		return n.checkPart(from, p)
 	case SignalContent:
 		return nil
 	case SumWeightContent, ValueContent:
@@ -55,6 +57,34 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 	if err := checkRelayed(p.Message.Text, p.Relays); err != nil {
 		return err
 	}
+	return n.checkPayload(from, p)
+}
+
+func (n *Node) checkPart(from NodeID, p *Packet) error {
+	if p.Message == nil {
+		return errNoMessage
+	}
+	if p.Kind.Parse != nil && (p.Control == nil || p.Control.Body == nil) {
+		return errNoContent
+	}
+
+	if !p.Message.Key.Valid() {
+		return fmt.Errorf("no message can have the key %+v", p.Message.Key)
+	}
+	if err := checkRelayLimit(p.Relays); err != nil {
+		return err
+	}
+	if piece := p.Message.Piece; piece != nil {
+		_, needed := p.Part()
+		if err := piece.check(needed); err != nil {
+			return err
+		}
+	}
+	return n.checkPayload(from, p)
+}
+
+// checkPayload makes the checks that whole copies and parts have in common.
+func (n *Node) checkPayload(from NodeID, p *Packet) error {
 	if err := CheckOptionalTopic(p.Message.Topic); err != nil {
 		return err
 	}
@@ -71,8 +101,8 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 		return fmt.Errorf("the path goes from node %d to itself", repeated)
 	}
 
-	if limit := n.arena.admission.Text; limit > 0 && len(p.Message.Text) > limit {
-		return fmt.Errorf("the text has %d bytes, the limit is %d", len(p.Message.Text), limit)
+	if limit := n.arena.admission.Text; limit > 0 && p.Message.TextSize() > limit {
+		return fmt.Errorf("the text has %d bytes, the limit is %d", p.Message.TextSize(), limit)
 	}
 	return nil
 }

@@ -199,7 +199,7 @@ func IsForged(text string) bool {
 	return text[head:] == text[:len(text)-head]
 }
 
-func forgedLength(original string) int { return max(len(original)-1, 1) }
+func forgedLength(originalLength int) int { return max(originalLength-1, 1) }
 
 // forger makes the forged messages of an Arena. All forged texts are prefixes of one string, so they take no extra
 // memory, and Go compares two of them without reading their bytes.
@@ -213,16 +213,15 @@ func (f *forger) forge(m *Message) *Message {
 		return f.forged
 	}
 
-	if len(m.Text) > len(f.text) {
-		f.text = strings.Repeat(forgedWord, len(m.Text)/len(forgedWord)+1)
+	size := m.TextSize() // the message of a part may lack its text
+	if size > len(f.text) {
+		f.text = strings.Repeat(forgedWord, size/len(forgedWord)+1)
 	}
-	if strings.HasPrefix(f.text, m.Text) {
+	if m.HasTextOf(&Message{Text: f.text[:size]}) {
 		return m // the text is forged already
 	}
 
-	forged := *m
-	forged.Text = f.text[:forgedLength(m.Text)]
-	f.original, f.forged = m, &forged
+	f.original, f.forged = m, m.withText(f.text[:forgedLength(size)])
 	return f.forged
 }
 

@@ -56,7 +56,7 @@ func (s *Store) replace(i int, m *Message) {
 // WasForgedFrom reports whether the node first delivered the given text, and later replaced it with a forgery. It
 // compares only a 16-bit hash, so it wrongly accepts one in 65,536 other texts of the same length.
 func (r *Record) WasForgedFrom(text string) bool {
-	if !r.IsReplaced || len(r.Message.Text) != forgedLength(text) || !IsForged(r.Message.Text) {
+	if !r.IsReplaced || len(r.Message.Text) != forgedLength(len(text)) || !IsForged(r.Message.Text) {
 		return false
 	}
 	original := Message{Text: text}

@@ -65,6 +65,11 @@ func (e *Env) Send(to NodeID, p protocol.Packet) {
 	var content *Control
 	kind := e.kindOf(p.Kind)
 	switch {
+	case kind.CarriesPart():
+		e.sendPart(to, kind, p)
+		return
+	case p.Part != nil:
+		panic(wrongContent(p))
 	case kind.Content == SignalContent && p.Body == nil && p.Notices == nil:
 		// A signal has no content.
 	case kind.Content == NoticesContent && p.Body == nil:
@@ -114,8 +119,13 @@ func (e *Env) kindOf(declared *protocol.Kind) *PacketKind {
 
 // wrongContent returns the panic message for a packet whose content does not match its kind.
 func wrongContent(p protocol.Packet) string {
-	if p.Notices != nil && !p.Kind.Notices {
+	switch {
+	case p.Notices != nil && !p.Kind.Notices:
 		return fmt.Sprintf("a packet of kind %s has notices, but Kind.Notices is false", p.Kind.Name)
+	case p.Part != nil && !p.Kind.Part:
+		return fmt.Sprintf("a packet of kind %s has a Part, but Kind.Part is false", p.Kind.Name)
+	case p.Part == nil && p.Kind.Part:
+		return fmt.Sprintf("a packet of kind %s has no Part, but Kind.Part is true", p.Kind.Name)
 	}
 	return fmt.Sprintf("a packet of kind %s has a body of type %T, but Kind.Body has the type %T",
 		p.Kind.Name, p.Body, p.Kind.Body)

@@ -58,15 +58,9 @@ func (n *Node) MaxPath(relays uint8) int {
 // For a copy that goes on, screen drops the spare of the message (see KeepSpare), and may replace the path with a
 // shorter one.
 func (n *Node) screen(from NodeID, p *Packet) bool {
+	n.shortenFullPath(from, p)
+
 	m := p.Message
-
-	// If the path has no room for this node, peers would refuse the relay and never get the message. So shorten the
-	// path to its two ends.
-	if p.Path.Len() >= n.MaxPath(p.Relays) {
-		ends := slices.Compact([]NodeID{m.Origin, from}) // one node, if the sender is the origin
-		p.Path = n.Paths().New(ends)
-	}
-
 	i, known := n.store.Find(m.Key)
 	conflicts := known && !n.store.record(i).Message.sameAs(m)
 	switch {
@@ -97,6 +91,15 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 	}
 	n.relayUnstored(from, p)
 	return false
+}
+
+// shortenFullPath shortens the path of a packet to its two ends, if it has no room for this node. Peers would otherwise
+// refuse what this node sends on, and never get the message.
+func (n *Node) shortenFullPath(from NodeID, p *Packet) {
+	if p.Path.Len() >= n.MaxPath(p.Relays) {
+		ends := slices.Compact([]NodeID{p.Message.Origin, from}) // one node, if the sender is the origin
+		p.Path = n.Paths().New(ends)
+	}
 }
 
 // relayUnstored relays a message for which the store has no room, but only on its first arrival. The relay goes to all

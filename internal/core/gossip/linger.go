@@ -105,7 +105,7 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 
 // noteArrival remembers that a peer has a message, so that flush can drop the relays of that message to this peer.
 func (l *lingering) noteArrival(n *Node, ev *Event) {
-	if ev.Kind != Receive || !ev.Packet.Kind.Payload() || l.messages == 0 {
+	if ev.Kind != Receive || ev.Packet.Kind.Content != MessageContent || l.messages == 0 {
 		return
 	}
 	if n.Protocol().info.RelaysDuplicates { // such a protocol promises a number of copies, so none may be dropped
@@ -122,7 +122,7 @@ func (l *lingering) add(peer NodeID, p Packet) {
 	l.waiting = append(l.waiting, waitingPacket{peer, p})
 	if p.Kind.Payload() {
 		l.messages++
-		l.textBytes += len(p.Message.Text)
+		l.textBytes += p.TextBytes()
 	}
 }
 

@@ -25,7 +25,7 @@ func (e MemberEnv) SendDeclared(to NodeID, kind *PacketKind, p protocol.Packet, 
 	if kind.IsBody != nil {
 		hasDeclaredBody = kind.IsBody(p.Body)
 	}
-	if p.Notices != nil || !hasDeclaredBody {
+	if p.Notices != nil || p.Part != nil || !hasDeclaredBody {
 		panic(wrongContent(p))
 	}
 

@@ -28,6 +28,10 @@ type Message struct {
 	// IsUrgent gives the message a higher Priority. Copies that differ only in this field do not conflict, and a node
 	// keeps the value of the first copy.
 	IsUrgent bool
+
+	// Piece, unless nil, takes the place of the Text. Only a part that has come over the wire has such a message, and
+	// the node never stores it.
+	Piece *Piece
 }
 
 // SignatureSize is the length of an Ed25519 signature in bytes.
@@ -59,6 +63,10 @@ func checkRelayed(text string, relays uint8) error {
 	if text == "" {
 		return errors.New("the text is empty")
 	}
+	return checkRelayLimit(relays)
+}
+
+func checkRelayLimit(relays uint8) error {
 	if relays < 1 || relays > MaxRelays {
 		return fmt.Errorf("relay limit %d is not between 1 and %d", relays, MaxRelays)
 	}

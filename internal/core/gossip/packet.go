@@ -18,7 +18,8 @@ type Packet struct {
 	Relays          uint8    // relay limit, 1 to MaxRelays
 	ControlPriority Priority // the priority of a control packet, set by the node; drivers call Packet.Priority instead
 
-	// Number matches a reply to its request in a packet with ValueContent. In a Poke, Number is Dropped or 0.
+	// Number matches a reply to its request in a packet with ValueContent. In a Poke, Number is Dropped or 0. With
+	// PartContent it is a PartNumber, and in a whole copy it is 0.
 	Number uint16
 }
 

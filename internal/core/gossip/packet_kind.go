@@ -21,7 +21,7 @@ type PacketKind struct {
 	Declared *protocol.Kind
 
 	// Parse decodes a body from the network, and does not keep the slice. It is required with BodyContent. It is
-	// optional with MembersContent, where the body follows the list of members.
+	// optional with MembersContent, where the body follows the list of members, and with PartContent.
 	Parse func(text []byte) (body any, err error)
 
 	// IsBody reports whether a value has the type of Declared.Body.
@@ -30,6 +30,9 @@ type PacketKind struct {
 	// AppendIDs appends the nodes that a body names to ids, in no fixed order and with repetitions. A real node sends
 	// their addresses with the packet. It is set only for the kinds of users' memberships whose body can have a NodeID.
 	AppendIDs func(ids []NodeID, body any) []NodeID
+
+	// Code computes the pieces of a kind with PartContent. Only the wire needs it.
+	Code Code
 
 	// Phase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
 	Phase RoundPhase
@@ -46,7 +49,7 @@ type PacketKind struct {
 // Content says which fields of a Packet a kind uses. Package wire has an encoding for each.
 type Content uint8
 
-// The contents. The first five are for protocols.
+// The contents. The first five and PartContent are for protocols.
 const (
 	SignalContent    Content = iota // no field, except that a Poke uses Number
 	NoticesContent                  // Control.Notices: message keys, each with a number
@@ -55,6 +58,7 @@ const (
 	ValueContent                    // SumWeight.Sum and Number, for aggregation
 	MembersContent                  // Control.Members; the content of all packets of memberships, and of no others
 	MessageContent                  // Message, Path and Relays
+	PartContent                     // like MessageContent, with Number; Control.Body if the kind has a body
 	SyncContent                     // Control.Sync
 	StateContent                    // Control.State
 )
@@ -104,8 +108,11 @@ func (k *PacketKind) String() string { return k.Name }
 // Label returns the name by which users know the kind, such as "IHAVE".
 func (k *PacketKind) Label() string { return cmp.Or(k.Term, strings.TrimPrefix(k.Verb, "/")) }
 
-// Payload reports whether packets of this kind carry a message. All others are control packets.
-func (k *PacketKind) Payload() bool { return k.Content == MessageContent }
+// Payload reports whether packets of this kind carry a message or a part of one. All others are control packets.
+func (k *PacketKind) Payload() bool { return k.Content == MessageContent || k.Content == PartContent }
+
+// CarriesPart reports whether packets of this kind carry a part of a message.
+func (k *PacketKind) CarriesPart() bool { return k.Content == PartContent }
 
 // Announces reports whether packets of this kind offer messages that their receiver can request.
 func (k *PacketKind) Announces() bool { return k.Role == protocol.Announcement }

@@ -9,9 +9,13 @@ import (
 // receive passes a packet to the part of the node that handles its kind. It ignores the kinds of other protocols.
 func (n *Node) receive(from NodeID, p *Packet) {
 	switch kind := p.Kind; {
-	case kind.Payload():
+	case kind.Content == MessageContent:
 		n.receiveCopy(from, p)
 	case slices.Contains(n.Protocol().info.Packets, kind):
+		if kind.CarriesPart() {
+			n.receivePart(from, p)
+			return
+		}
 		if p.Control != nil {
 			n.receiveContent(from, p)
 			return

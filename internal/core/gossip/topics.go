@@ -70,7 +70,7 @@ func (n *Node) takes(p *Packet, isStored bool) bool {
 	return p.Message.Origin == n.id && (isStored || p.Kind == Repair)
 }
 
-// decline drops a copy of a message whose topic the node does not subscribe to.
+// decline drops a copy or a part of a message whose topic the node does not subscribe to.
 func (n *Node) decline(from NodeID, p *Packet) {
 	// Only a protocol with announcements requests messages by key, and so needs to know the declined keys.
 	hasAnnouncements := slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces)
@@ -82,7 +82,7 @@ func (n *Node) decline(from NodeID, p *Packet) {
 		t.declined[p.Message.Key] = true
 	}
 
-	if p.Kind == Relay {
+	if p.Kind != Repair {
 		n.behavior.Refused(n.env(), from, p.Message.Key, protocol.OtherTopic)
 	}
 }

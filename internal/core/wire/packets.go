@@ -25,6 +25,7 @@ type codec struct {
 var codecs = [...]codec{
 	gossip.SignalContent:    {appendSignal, parseSignal, signalSize},
 	gossip.MessageContent:   {appendRelay, (*Parser).parseRelay, relaySize},
+	gossip.PartContent:      {appendPart, (*Parser).parsePart, partSize},
 	gossip.SyncContent:      {appendSync, parseSync, syncSize},
 	gossip.NoticesContent:   {appendNotices, parseNotices, noticesSize},
 	gossip.BodyContent:      {AppendBody, parseBody, bodySize},
@@ -58,7 +59,7 @@ func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
 		return nil
 	}
 
-	verb, payload, err := split(line)
+	verb, payload, err := parser.splitBinary(line)
 	if err != nil {
 		return err
 	}

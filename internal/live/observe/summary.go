@@ -131,7 +131,7 @@ func Tally(messages ...Summary) *spread.Tally {
 		for _, d := range m.Deliveries {
 			tally.AddDelivery(i, d.Hop, d.At())
 		}
-		tally.AddCopies(m.Relays)
+		tally.AddCopies(float64(m.Relays))
 	}
 	return tally
 }

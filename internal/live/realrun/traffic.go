@@ -69,9 +69,9 @@ func (p *processes) setTraffic(r *sim.Result, reports []nodeReport, messages int
 	for _, n := range audience {
 		relaysOfAudience += p.sentBy(n).RelaysSent
 	}
-	r.Set("traffic", spread.Traffic(relaysOfAudience, messages, len(audience)))
+	r.Set("traffic", spread.Traffic(float64(relaysOfAudience), messages, len(audience)))
 	r.SetNodeValue(p.Request, "traffic", p.valuesOf(audience, func(n nodeReport) (float64, bool) {
-		return spread.Traffic(p.sentBy(n).RelaysSent, messages, 1), messages > 0
+		return spread.Traffic(float64(p.sentBy(n).RelaysSent), messages, 1), messages > 0
 	}))
 }
 

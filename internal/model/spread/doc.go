@@ -12,6 +12,8 @@
 // A copy is a packet from a peer that arrived with the message, as a relay or as a repair. A packet that was
 // lost, or sent to a crashed node, is not a copy. A delivery is the first arrival of a message at a node, and
 // every later copy is a duplicate. The origin delivers at hop 0, and delays count from that moment.
+// A part of a message is a fraction of a copy: 1/k if k parts rebuild the message. All parts but the k that lead to
+// a delivery count as duplicates, even at a node that never gets enough of them.
 //
 // Coverage, delays, hops and duplicates refer to the nodes that are live at the end. For a restarted node, only
 // what it has received since its restart counts.

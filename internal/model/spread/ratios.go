@@ -1,21 +1,36 @@
 package spread
 
+import "math"
+
 // Coverage returns the fraction of the live nodes that have a message. It is 0 if no node is live.
 func Coverage(reached, live int) float64 { return float64(reached) / float64(max(live, 1)) }
 
 // Redundancy returns copies/deliveries - 1. deliveries counts only the deliveries from a peer, and copies includes
 // these deliveries. Without a delivery the redundancy is not defined, and the result is 0.
-func Redundancy(copies, deliveries int) (rmr float64, defined bool) {
+func Redundancy(copies float64, deliveries int) (rmr float64, defined bool) {
 	if deliveries == 0 {
 		return 0, false
 	}
-	return float64(copies)/float64(deliveries) - 1, true
+	return exact(copies)/float64(deliveries) - 1, true
 }
 
-// Traffic returns the packets sent with a message, per message and node (m in Demers et al. 1987). Unlike
+// Duplicates returns the copies that are not among the deliveries from a peer.
+func Duplicates(copies float64, deliveries int) float64 { return exact(copies) - float64(deliveries) }
+
+// exact removes the rounding error from a sum of parts that is a whole number, so that three thirds leave no duplicate.
+func exact(copies float64) float64 {
+	const relativeError = 1e-9
+	whole := math.Round(copies)
+	if math.Abs(copies-whole) <= relativeError*max(whole, 1) {
+		return whole
+	}
+	return copies
+}
+
+// Traffic returns the copies that were sent, per message and node (m in Demers et al. 1987). Unlike
 // the metrics of a Tally, it includes lost packets and crashed nodes.
-func Traffic(sent int64, messages, nodes int) float64 {
-	return float64(sent) / (float64(messages) * float64(nodes))
+func Traffic(sent float64, messages, nodes int) float64 {
+	return exact(sent) / (float64(messages) * float64(nodes))
 }
 
 // Rank returns the given percentage of n, rounded up. This is also the position, counted from 1, of that percentile

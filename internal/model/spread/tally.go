@@ -17,9 +17,9 @@ type Tally struct {
 	messages       []progress
 	hops           []int // hops[h] is the number of deliveries at hop h
 
-	copies            int // the copies that arrived at live nodes
-	crashedCopies     int // the copies that arrived at nodes that have crashed since
-	crashedDeliveries int // the deliveries among crashedCopies
+	copies            float64 // the copies that arrived at live nodes
+	crashedCopies     float64 // the copies that arrived at nodes that have crashed since
+	crashedDeliveries int     // the deliveries among crashedCopies
 }
 
 // progress is how far one message has spread among the live nodes.
@@ -71,11 +71,11 @@ func (t *Tally) AddDelivery(message, hop int, delay time.Duration) {
 }
 
 // AddCopies adds copies that arrived at live nodes: both the deliveries from peers and the duplicates.
-func (t *Tally) AddCopies(copies int) { t.copies += copies }
+func (t *Tally) AddCopies(copies float64) { t.copies += copies }
 
 // AddCrashed adds the copies that nodes received before they crashed, and how many of these were deliveries.
 // They count only for the redundancy.
-func (t *Tally) AddCrashed(copies, deliveries int) {
+func (t *Tally) AddCrashed(copies float64, deliveries int) {
 	t.crashedCopies += copies
 	t.crashedDeliveries += deliveries
 }
@@ -189,7 +189,7 @@ func (t *Tally) meanOfSpread(name string, valueOf func(*progress) float64) metri
 
 // pooledMetrics returns the metrics that take the deliveries of all messages together.
 func (t *Tally) pooledMetrics() []metric {
-	duplicates := float64(t.copies - t.deliveriesFromPeers())
+	duplicates := Duplicates(t.copies, t.deliveriesFromPeers())
 	duplicatesPerMessageAndNode := duplicates / float64(len(t.messages)) / float64(t.live)
 	meanHop, _ := t.MeanHop()
 	hasSpread := t.deliveriesFromPeers() > 0

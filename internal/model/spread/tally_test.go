@@ -18,7 +18,7 @@ func tallyOf(live, copies int, messages ...[]delivery) *Tally {
 			tally.AddDelivery(i, d.hop, time.Duration(d.ms)*time.Millisecond)
 		}
 	}
-	tally.AddCopies(copies)
+	tally.AddCopies(float64(copies))
 	return tally
 }
 

@@ -91,8 +91,13 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	b = appendWord(b, "packet", p.Kind.String())
 
 	switch p.Kind.Content {
-	case gossip.MessageContent:
+	case gossip.MessageContent, gossip.PartContent:
 		b = appendField(b, "message", int64(e.numberOf(p.Message.Key)))
+		if p.Kind.CarriesPart() {
+			index, needed := p.Part()
+			b = appendField(b, "part", int64(index))
+			b = appendField(b, "needed", int64(needed))
+		}
 		// The path of a packet ends at its sender, so its length is the hop at which the packet arrives.
 		b = appendField(b, "hop", int64(p.Path.Len()))
 		if r.Kind == Received {

@@ -99,7 +99,7 @@ func CheckContent(p gossip.Packet) error {
 			return fmt.Errorf("no message can have the key %+v", notice.Key)
 		}
 	}
-	if hasBody := p.Kind.Parse != nil; !hasBody {
+	if p.Kind.Parse == nil { // the packet has no body
 		return nil
 	}
 

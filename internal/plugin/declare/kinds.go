@@ -27,8 +27,8 @@ func newKinds(declared []*protocol.Kind) (kinds []*gossip.PacketKind, _ error) {
 	return kinds, nil
 }
 
-// newKind converts the declaration of a kind. The error is about the Notices or the Body. The kind is returned even
-// with an error, so that the caller can check its name and its verb.
+// newKind converts the declaration of a kind. The error is about the content. The kind is returned even with an
+// error, so that the caller can check its name and its verb.
 func newKind(d *protocol.Kind) (kind *gossip.PacketKind, err error) {
 	kind = &gossip.PacketKind{
 		Declared: d,
@@ -50,6 +50,8 @@ func newKind(d *protocol.Kind) (kind *gossip.PacketKind, err error) {
 	switch {
 	case d.Notices && d.Body != nil:
 		err = errors.New("it cannot have both Notices and a Body; a body may contain keys")
+	case d.Part && (d.Notices || d.Role != 0):
+		err = errors.New("it has a Part, so it counts as payload, and can have neither Notices nor a Role")
 	case d.Notices:
 		kind.Content = gossip.NoticesContent
 	case d.Body != nil:
@@ -58,6 +60,11 @@ func newKind(d *protocol.Kind) (kind *gossip.PacketKind, err error) {
 		kind.IsBody = func(body any) bool { return reflect.TypeOf(body) == bodyType }
 		_, kind.CarriesModel = d.Body.(gossip.ModelBody)
 		kind.Parse, err = newParser(bodyType)
+	}
+
+	if d.Part {
+		kind.Content = gossip.PartContent
+		kind.Phase = gossip.MessagePhase
 	}
 	return kind, err
 }

@@ -54,6 +54,9 @@ func (e *memberEnv) SendNotice(protocol.NodeID, *protocol.Kind, protocol.Notice)
 	panic(onlyForProtocols("SendNotice"))
 }
 
+func (e *memberEnv) Cut(int, int, int) protocol.Part      { panic(onlyForProtocols("Cut")) }
+func (e *memberEnv) Deliver(...protocol.Part) (int, bool) { panic(onlyForProtocols("Deliver")) }
+
 // onlyForProtocols returns the panic message for a method of Env that a membership must not call.
 func onlyForProtocols(method string) string {
 	return "a membership cannot call Env." + method + ", because only the protocol that runs over it spreads messages"

@@ -141,7 +141,7 @@ func newMessageCount(messages int) *messageCount {
 }
 
 func (c *messageCount) redundancy(message int) float64 {
-	rmr, _ := spread.Redundancy(c.copies[message], c.deliveries[message])
+	rmr, _ := spread.Redundancy(float64(c.copies[message]), c.deliveries[message])
 	return rmr
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/core/erasure"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
@@ -23,6 +24,11 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 
 	if err := checkVerbs(row.Packets); err != nil {
 		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
+	}
+	for _, kind := range row.Packets {
+		if kind.CarriesPart() {
+			kind.Code = erasure.ReedSolomon{} // package declare cannot set it, because gossip-node contains that package
+		}
 	}
 
 	for _, m := range row.Metrics {

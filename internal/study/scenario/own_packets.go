@@ -29,8 +29,8 @@ func (w *Sweep) noteOwnPackets(p Point) {
 
 	var uncorrupted, undropped []string // the names of the kinds
 	for _, kind := range info.Packets {
-		// In a run without messages, any packet is the protocol's own data.
-		if kind.Declared.Body == nil && p.Publishes() {
+		// In a run without messages, any packet is the protocol's own data. Both faults reach parts.
+		if kind.CarriesPart() || (kind.Declared.Body == nil && p.Publishes()) {
 			continue
 		}
 		uncorrupted = append(uncorrupted, kind.Name)
