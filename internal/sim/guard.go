@@ -31,6 +31,9 @@ type guard struct {
 	instantWork float64 // the work of the steps at lastStepAt
 	idleWork    float64 // the work since the last delivery, while awaitsRest was true
 	lastStepAt  int64   // the time of the latest step, in ns
+
+	workOfMessages float64               // the share of maxWork that is for spreading the messages and writes
+	hasSeenPart    [gossip.MaxParts]bool // whether a part with each index was sent; see allowForPart
 }
 
 // mistake is the value of the panic with which a guard ends a run.
@@ -55,7 +58,8 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 		sent:     make([]int, len(kinds)),
 		maxWork:  1e6 + 1000*nodes + workPerMessage*messages,
 
-		skipsProtocol: isOnlyMembershipAdded(cfg.Protocol),
+		workOfMessages: workPerMessage * messages,
+		skipsProtocol:  isOnlyMembershipAdded(cfg.Protocol),
 	}
 
 	return s.guard.watchdog.Run(ctx, func() (err error) {
@@ -161,7 +165,7 @@ func (g *guard) checkWork(work float64) error {
 			WithHint("set timers later than e.Now(), and do not answer every packet with another one")
 	case float64(s.queue.len) > g.maxWork:
 		return g.errorf("never ends: its packets or timers multiply, and %s are waiting", text.Thousands(s.queue.len)).
-			WithHint("do not forward every duplicate, or answer every packet with several others")
+			WithHint("do not forward every duplicate or repeated part, or answer every packet with several others")
 	case g.idleWork > g.maxWork+patience:
 		return g.endlessError()
 	}

@@ -20,7 +20,12 @@ type sample struct {
 // maxSamples is the number of samples that a guard collects before it checks them.
 const maxSamples = 1024
 
-func hashOfLine(p gossip.Packet) uint64 { return xxhash.Sum64(wire.AppendPacket(nil, p)) }
+func hashOfLine(p gossip.Packet) uint64 {
+	if p.Kind.CarriesPart() { // only the body can change, and the piece would take long to compute
+		return xxhash.Sum64(wire.AppendBody(nil, p))
+	}
+	return xxhash.Sum64(wire.AppendPacket(nil, p))
+}
 
 // checkPacket finds mistakes in a packet that would work in a simulation, but not between real nodes. It checks the
 // receiver of every packet, and the content of only some.
@@ -31,6 +36,10 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 	}
 	if p.Kind.OfMembership() { // a user's membership has its own checks, so this one is built in
 		return nil
+	}
+
+	if p.Kind.CarriesPart() {
+		g.allowForPart(p)
 	}
 	return g.checkContent(p)
 }

@@ -146,8 +146,12 @@ func (t *tally) covered() bool {
 		return false // a copy in flight may bring a changed text
 	}
 
-	// A message without a source cannot spread any more, unless a copy is still in flight.
-	return t.incomplete == 0 || (t.copiesInFlight == 0 && t.incomplete == t.sourceless)
+	if t.incomplete == 0 {
+		return true
+	}
+
+	// A message without a source cannot spread any more, unless a copy is still in flight or nodes can rebuild it.
+	return t.copiesInFlight == 0 && t.incomplete == t.sourceless && !t.sim.mayStillRebuild()
 }
 
 // stillHeld reports whether the node of the delivery d is alive and has not restarted since d. k is the index of d in

@@ -81,7 +81,7 @@ var metrics = [...]Metric{
 			"(s in Demers et al.)"},
 	{"traffic", "updates/node", "copies sent per node", demers, spreading,
 		"copies of a message sent, divided by the number of nodes; includes duplicates and excludes " +
-			"requests (m in Demers et al.)"},
+			"requests (m in Demers et al.). A part of a message counts as a fraction of a copy"},
 	{"t_avg", "time", "to delivery, on average", demers, spreading,
 		"mean time from publishing a message to its delivery, over the live nodes that received it " +
 			"from a peer"},

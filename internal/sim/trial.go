@@ -79,7 +79,7 @@ func trySuspect(p *gossip.Protocol) error {
 	case withSeparateState != original, interrupted != uninterrupted:
 		return sharedStateError(p)
 	}
-	return nil
+	return tryParts(cfg)
 }
 
 // trialMutex lets only one trial run at a time. Otherwise the trials for the points of a sweep would use a protocol's

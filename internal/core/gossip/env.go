@@ -39,6 +39,9 @@ func (e *Env) record(i int) *Record {
 			return r
 		}
 	}
+	if i == notStored {
+		panic("the position of a message is -1; Env.Deliver returns -1 until it has enough parts")
+	}
 	panic("the node has no message at this position; see Env.Has and Behavior.Forgot")
 }
 

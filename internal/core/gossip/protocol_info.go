@@ -38,6 +38,11 @@ func (info ProtocolInfo) RepairsLoss() bool {
 	return (info.Reliable && info.Periodic) || info.Multicasts
 }
 
+// SendsParts reports whether the protocol has a kind of packet that carries parts of messages.
+func (info ProtocolInfo) SendsParts() bool {
+	return slices.ContainsFunc(info.Packets, (*PacketKind).CarriesPart)
+}
+
 // AllParams returns the parameters of the protocol. If it spreads messages, the core adds the parameter linger.
 func (info ProtocolInfo) AllParams() []param.Param {
 	if !info.SpreadsMessages() {

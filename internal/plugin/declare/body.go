@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"gossip/internal/core/gossip"
+	"gossip/protocol"
 )
 
 var (
@@ -61,6 +62,10 @@ func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
 	decodesItself := pointer.Implements(jsonUnmarshaler) || pointer.Implements(textUnmarshaler)
 	if seen[t] || decodesItself {
 		return nil
+	}
+
+	if t == reflect.TypeFor[protocol.Part]() {
+		return fmt.Errorf("%s is a Part; set Kind.Part, and send it as Packet.Part", path)
 	}
 
 	seen[t] = true
