@@ -47,10 +47,7 @@ type Behavior interface {
 	Forgot(e Env)
 
 	// Active reports whether the node will still send, offer or request a message even if it receives nothing. It must
-	// not change or send anything.
-	//
-	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits, and never if it sets
-	// Setup.Endless.
+	// not change or send anything. "When a run ends" in the package's documentation says which protocols need it.
 	Active(e Env) bool
 }
 

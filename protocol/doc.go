@@ -41,16 +41,24 @@
 //
 // # When a run ends
 //
-// A run ends when no packet is in flight and no timer is set.
+// A simulated run ends at the latest at --until. With --messages 0 it lasts until then, so that a protocol can be
+// measured by its own packets. Otherwise the first of these cases that fits the protocol decides:
 //
-// A protocol whose timers never stop must set Setup.Interval. Its runs end when no node is Active, and nothing that can
-// lead to a delivery is in flight. Such packets are copies of messages, and packets with content whose Role is
-// Announcement or Request.
+//  1. Setup.Endless and Setup.GivesUpAfter: nodes cannot tell when they are done, and offer a message for a limited
+//     time. The run ends at full coverage, or once no node is Active, no copy or part is in flight, and GivesUpAfter
+//     has passed since the last delivery or fault.
+//  2. Setup.Endless: nodes cannot tell when they are done, as when they pull. The run ends at full coverage, or when no
+//     Active node can reach a peer that lacks one of its messages. That peer must also be able to reach the node,
+//     unless Setup.Pushes is set. Behavior.Active is optional: if no node has ever been Active, all count as Active.
+//  3. Setup.Interval or Protocol.Waits: timers never stop, or messages wait long for them. The run ends when no node is
+//     Active, and nothing that can lead to a delivery is in flight: no copy, no part, no Announcement, and no Request
+//     with content. With Waits, Active must also be true while a request is unanswered.
+//  4. None of these: the protocol only reacts. The run ends when no packet is in flight and no timer is set.
+//     Behavior.Active is not needed.
 //
-// The nodes of some protocols, such as those that pull, cannot tell when they are done. Such a protocol sets
-// Setup.Endless, and need not implement Behavior.Active.
-//
-// A run with --messages 0 and --until lasts until that time, so that a protocol can be measured by its own packets.
+// A membership never rests. A run over it lasts until --until if that is given. Otherwise it ends when the overlay has
+// recovered from the faults and the messages have spread: as in case 3 for such a protocol, or else at full coverage.
+// It also ends after 100 periods, and at least 100 s, without a delivery or a fault.
 //
 // # Synchronous rounds
 //

@@ -43,12 +43,12 @@ type Kind struct {
 }
 
 // Role says what a kind of packet is for. The web UI draws announcements, requests and digests with their own shapes.
+// Roles also matter for "When a run ends" in the package's documentation.
 type Role uint8
 
 // The roles.
 const (
-	// Announcement offers messages that the receiver can request. A run does not end while an announcement is in
-	// flight. A node with the fault drop withholds announcements.
+	// Announcement offers messages that the receiver can request. A node with the fault drop withholds it.
 	Announcement Role = iota + 1
 	// Request asks the receiver for messages.
 	Request

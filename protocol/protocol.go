@@ -46,9 +46,8 @@ type Protocol struct {
 	// backpressure along these links.
 	FormsTree bool
 
-	// Waits says that messages can wait many seconds for a timer. Behavior.Active must be true while a message waits,
-	// and while a request is unanswered. A run then ends when no node is Active. The time in which some node is Active
-	// does not count toward the default timeouts of commands.
+	// Waits says that messages can wait many seconds for a timer. The time in which some node is Active then does not
+	// count toward the default timeouts of commands. See "When a run ends" in the package's documentation.
 	Waits bool
 
 	// KeepsFirstText says that a copy counts as a duplicate even if its text differs from the stored text, as in
@@ -70,17 +69,14 @@ type Setup struct {
 	// before it begins.
 	Settle time.Duration
 
-	// Endless says that nodes keep offering a message even when all of them have it. A run then ends at full coverage,
-	// or when no Active node can reach a peer that lacks one of its messages. An Endless protocol need not implement
-	// Behavior.Active: as long as no node has ever been Active, all nodes count as Active for this purpose.
+	// Endless says that nodes keep offering a message even when all of them have it. For this field and the next two,
+	// see "When a run ends" in the package's documentation.
 	Endless bool
 
-	// Pushes says that the Active nodes of an Endless protocol send messages unasked, and so reach a peer even if the
-	// opposite direction of the link is cut.
+	// Pushes says that the Active nodes of an Endless protocol send messages unasked.
 	Pushes bool
 
-	// GivesUpAfter, unless 0, says that an Endless protocol offers a message only for a limited time. A run without
-	// full coverage then ends once no node is Active, and this time has passed since the last delivery or fault.
+	// GivesUpAfter, unless 0, is how long an Endless protocol offers a message.
 	GivesUpAfter time.Duration
 
 	// Note, unless empty, is a warning about these parameter values, which commands print. A preset omits any of its
