@@ -73,6 +73,7 @@ type Env interface {
 	// returns the position of the message, or -1 if the node still lacks it, and whether this call has stored it.
 	//
 	// The message gets the path of the last part. Deliver calls no method of the Behavior, not even Delivered.
+	// If the node has stored another text, nodes settle the conflict with whole copies; see Protocol.KeepsFirstText.
 	Deliver(parts ...Part) (i int, isNew bool)
 
 	// SetTimer makes a timer fire once, at a time such as e.Now()+delay. It does not cancel earlier settings of the
