@@ -14,7 +14,6 @@ package erasure
 
 import (
 	"bytes"
-	"slices"
 
 	"github.com/klauspost/reedsolomon"
 
@@ -24,42 +23,47 @@ import (
 // ReedSolomon implements gossip.Code.
 type ReedSolomon struct{}
 
-// AppendPiece implements gossip.Code.
+// AppendPiece implements gossip.Code. It computes a single row of the matrix, whereas a reedsolomon.Encoder would
+// prepare all rows, and need a padded copy of the text.
 func (ReedSolomon) AppendPiece(b []byte, text string, index, needed int) []byte {
 	size := gossip.PieceSize(len(text), needed)
+	b = append(b, make([]byte, size)...)
+	piece := b[len(b)-size:]
+
+	// unpadded returns one of the pieces 0 to needed-1. Its padding is zero, and so adds nothing to a sum.
+	unpadded := func(c int) string { return text[min(c*size, len(text)):min((c+1)*size, len(text))] }
 	if index < needed {
-		start := min(index*size, len(text))
-		end := min(start+size, len(text))
-		padding := make([]byte, size-(end-start))
-		return append(append(b, text[start:end]...), padding...)
+		copy(piece, unpadded(index))
+		return b
 	}
 
-	padded := make([]byte, size*needed)
-	copy(padded, text)
-	pieces := make([][]byte, gossip.MaxParts)
-	copy(pieces, slices.Collect(slices.Chunk(padded, size)))
-
-	isWanted := make([]bool, gossip.MaxParts)
-	isWanted[index] = true
-	mustSucceed(newEncoder(needed).ReconstructSome(pieces, isWanted))
-	return append(b, pieces[index]...)
+	var field reedsolomon.LowLevel
+	var term []byte
+	for c := range needed {
+		term = append(term[:0], unpadded(c)...)
+		field.GalMulSliceXor(reedsolomon.Inv(byte(index^c)), term, piece[:len(term)])
+	}
+	return b
 }
 
 // Rebuild implements gossip.Code.
 func (ReedSolomon) Rebuild(pieces [gossip.MaxParts][]byte, needed, textSize int) string {
-	mustSucceed(newEncoder(needed).ReconstructData(pieces[:]))
-	padded := bytes.Join(pieces[:needed], nil)
-	return string(padded[:textSize])
-}
+	// For a short text, computing the matrix takes most of the time. So leave out the rows after the last piece.
+	rows := gossip.MaxParts
+	for pieces[rows-1] == nil {
+		rows--
+	}
 
-func newEncoder(needed int) reedsolomon.Encoder {
-	encoder, err := reedsolomon.New(needed, gossip.MaxParts-needed,
+	decoder, err := reedsolomon.New(needed, rows-needed,
 		reedsolomon.WithCauchyMatrix(),
 		reedsolomon.WithMaxGoroutines(1),
-		reedsolomon.WithInversionCache(false), // each encoder is used once
+		reedsolomon.WithInversionCache(false), // the decoder is used once
 	)
 	mustSucceed(err)
-	return encoder
+	mustSucceed(decoder.ReconstructData(pieces[:rows]))
+
+	padded := bytes.Join(pieces[:needed], nil)
+	return string(padded[:textSize])
 }
 
 // mustSucceed panics on an error of the library. The core has checked the number and the sizes of the pieces.
