@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"unicode/utf8"
@@ -18,6 +17,9 @@ const partSyntax = `<index>/<needed>/<text size>|<relay limit>|["<hash>_<unix ns
 
 // hashDigits is the length of the hash of a text, in hexadecimal digits.
 const hashDigits = 16
+
+// maxTextSize is above any limit for texts. It keeps the size of a masked piece within an int of 32 bits.
+const maxTextSize = 1 << 30
 
 func appendPart(b []byte, p gossip.Packet) []byte {
 	index, needed := p.Part()
@@ -116,7 +118,7 @@ func splitPart(payload []byte) (f partFields, _ error) {
 	s := scanner{rest: payload}
 	index, hasIndex := s.number(gossip.MaxParts - 1)
 	needed, hasNeeded := s.numberAfter('/', gossip.MaxParts)
-	textSize, hasSize := s.numberAfter('/', math.MaxInt32)
+	textSize, hasSize := s.numberAfter('/', maxTextSize)
 	hasNumbers := hasIndex && hasNeeded && hasSize && s.take('|')
 	if !hasNumbers || needed < 1 || textSize < 1 {
 		return f, errors.New("invalid numbers")
@@ -177,15 +179,18 @@ func unmask(masked []byte) []byte {
 	return data
 }
 
-// splitBinary is like split, but accepts a line that is not UTF-8 if it has a part.
+// splitBinary is like split, but accepts a line that is not UTF-8 if it has a part. It accepts such a line with an
+// unknown verb too, so that the caller names the verb if a peer sends the parts of another protocol.
 func (parser *Parser) splitBinary(line []byte) (verb, payload []byte, err error) {
 	verb, payload, err = split(line)
 	if err == nil {
 		return verb, payload, nil
 	}
 
-	verb, payload, _ = bytes.Cut(line, []byte(":"))
-	if kind := parser.kindOf(verb); kind != nil && kind.CarriesPart() {
+	verb, payload, hasColon := bytes.Cut(line, []byte(":"))
+	kind := parser.kindOf(verb)
+	mayBePart := hasColon && checkLine(verb) == nil && (kind == nil || kind.CarriesPart())
+	if mayBePart {
 		return verb, payload, nil
 	}
 	return nil, nil, err
