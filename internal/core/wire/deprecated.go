@@ -10,10 +10,14 @@ type deprecatedTraffic struct {
 	RepairsSent int64 `json:"repairs_sent"`
 }
 
-// CountRelay counts a sent packet that carries a message.
-func (t *Traffic) CountRelay(kind *gossip.PacketKind) {
+// CountRelay counts a sent packet that carries a message or a part of one.
+func (t *Traffic) CountRelay(p *gossip.Packet) {
 	t.RelaysSent++
-	if kind == gossip.Repair {
+	switch {
+	case p.Kind == gossip.Repair:
 		t.RepairsSent++
+	case p.Kind.CarriesPart():
+		t.Parts.Sent++
+		t.Parts.SentCopies += p.Copies()
 	}
 }

@@ -52,6 +52,18 @@ func (w *RecordWriter) Traced(r gossip.Record) {
 	fmt.Fprintf(w, `,"unkept":%d}`, r.WithoutPath)
 }
 
+// TracedParts writes the field Parts of a TraceReply with its leading comma, unless the field is empty.
+func (w *RecordWriter) TracedParts(parts []TracedParts) {
+	if len(parts) == 0 {
+		return
+	}
+
+	w.WriteString(`,"parts":`)
+	w.List(len(parts), ",", func(i int) {
+		fmt.Fprintf(w, `{"time_ns":%d,"unused":%g}`, parts[i].TimeNS, parts[i].Unused)
+	})
+}
+
 // Delivery writes a Delivery.
 func (w *RecordWriter) Delivery(r gossip.Record) {
 	arrivals := int64(len(r.Arrivals)) + int64(r.WithoutPath)

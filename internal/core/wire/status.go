@@ -61,7 +61,7 @@ type Status struct {
 // node restored from its journal.
 type Counts struct {
 	Accepted   int64 `json:"accepted"`   // messages from clients
-	Duplicates int64 `json:"duplicates"` // relays of messages that were already in the store
+	Duplicates int64 `json:"duplicates"` // whole copies of messages that were already in the store
 
 	// DelaySeconds is the same sum as Traffic.DelaySum, but without the limit of 292 years that a Duration has.
 	DelaySeconds float64 `json:"delay_seconds"`
@@ -86,7 +86,7 @@ type Param struct {
 // after any compression. Dropped packets are not counted.
 type Traffic struct {
 	deprecatedTraffic
-	RelaysSent       int64 `json:"relays_sent"` // /RELAY and /REPAIR
+	RelaysSent       int64 `json:"relays_sent"` // /RELAY, /REPAIR and parts
 	ControlSent      int64 `json:"control_sent"`
 	BytesSent        int64 `json:"bytes_sent"`
 	ControlBytesSent int64 `json:"control_bytes_sent"` // part of BytesSent
@@ -98,6 +98,8 @@ type Traffic struct {
 	OtherTopics int64 `json:"other_topics,omitempty"` // relays dropped for their topic; part of RelaysReceived
 	BytesSaved  int64 `json:"bytes_saved,omitempty"`  // bytes that compression saved; not part of BytesSent
 
+	Parts PartTraffic `json:"parts,omitzero"`
+
 	// The packets of the membership are counted only here, and in none of the fields above.
 	MemberSent      int64 `json:"member_sent,omitempty"`
 	MemberBytesSent int64 `json:"member_bytes_sent,omitempty"`
@@ -106,6 +108,25 @@ type Traffic struct {
 	Delays [len(DelayBounds) + 1]int64 `json:"delays"`
 	// DelaySum is the sum of those ages.
 	DelaySum time.Duration `json:"delay_sum_ns"`
+}
+
+// PartTraffic counts the relays that carry only a part of a message. Of a message that k parts rebuild, each part is
+// one relay, but 1/k of a copy.
+type PartTraffic struct {
+	Sent     int64 `json:"sent"`     // the parts among Traffic.RelaysSent
+	Received int64 `json:"received"` // the parts among Traffic.RelaysReceived, without Traffic.OtherTopics
+
+	SentCopies      float64 `json:"sent_copies"`      // Sent, in copies
+	ReceivedCopies  float64 `json:"received_copies"`  // Received, in copies
+	DuplicateCopies float64 `json:"duplicate_copies"` // the share of ReceivedCopies whose messages were stored already
+}
+
+// CopiesSent returns the copies of messages that were sent, whole or in parts.
+func (t Traffic) CopiesSent() float64 { return float64(t.RelaysSent-t.Parts.Sent) + t.Parts.SentCopies }
+
+// CopiesReceived returns the copies of messages that were received, whole or in parts, without those of other topics.
+func (t Traffic) CopiesReceived() float64 {
+	return float64(t.RelaysReceived-t.OtherTopics-t.Parts.Received) + t.Parts.ReceivedCopies
 }
 
 // DelayBounds are the inclusive upper bounds of the buckets in Traffic.Delays. The last bucket has no bound, and counts

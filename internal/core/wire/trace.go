@@ -17,6 +17,17 @@ type TraceRequest struct {
 type TraceReply struct {
 	Node     int             `json:"node"`
 	Messages []TracedMessage `json:"messages"` // at most the latest MaxTraced, in order of delivery
+
+	// Parts is empty unless the protocol sends parts. It has an entry for each of the Messages, or for the requested ID
+	// if the node lacks that message.
+	Parts []TracedParts `json:"parts,omitempty"`
+}
+
+// TracedParts counts the parts of a message that arrived at a node, and that TracedMessage does not list. A text that
+// the node has rebuilt is one arrival there, which stands for the parts that it needed.
+type TracedParts struct {
+	TimeNS int64   `json:"time_ns"` // the time of the message, which no other message of the network has
+	Unused float64 `json:"unused"`  // the parts, in copies
 }
 
 // MaxTraced limits the messages in a TraceReply.

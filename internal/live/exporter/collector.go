@@ -91,14 +91,14 @@ func (s series) addDeliveries(status wire.Status, durable bool) {
 
 func (s series) addTraffic(status wire.Status) {
 	traffic := status.Traffic
-	s.counter("relays_total", traffic.RelaysSent, "Copies of messages sent to peers, including repairs.")
+	s.fractionCounter("relays_total", traffic.CopiesSent(), "Copies of messages sent to peers, including repairs.")
 	s.counter("sent_bytes_total", traffic.BytesSent,
 		"Bytes of the relays and control packets sent to peers, without those of the membership.")
 	s.counter("membership_sent_bytes_total", traffic.MemberBytesSent, "Bytes of the membership packets sent.")
 	s.counter("overflows_total", traffic.Overflows, "Times a peer's send queue overflowed and dropped packets.")
 
 	if status.Counts != nil {
-		s.counter("duplicates_total", status.Counts.Duplicates,
+		s.fractionCounter("duplicates_total", float64(status.Counts.Duplicates)+traffic.Parts.DuplicateCopies,
 			"Copies received of messages that the node already stored.")
 	}
 	if status.Signed && status.Counts != nil {
@@ -125,8 +125,12 @@ func (s series) addGauges(node cluster.NodeInfo) {
 }
 
 func (s series) counter(name string, value int64, help string) {
-	s.metrics <- prometheus.MustNewConstMetric(describe(name, help), prometheus.CounterValue, float64(value),
-		s.node)
+	s.fractionCounter(name, float64(value), help)
+}
+
+// fractionCounter sends a counter that need not be a whole number, because a part counts as a fraction of a copy.
+func (s series) fractionCounter(name string, value float64, help string) {
+	s.metrics <- prometheus.MustNewConstMetric(describe(name, help), prometheus.CounterValue, value, s.node)
 }
 
 func (s series) gauge(name string, value int64, help string) {

@@ -55,6 +55,10 @@ func TestValues(t *testing.T) {
 			want: want{"accepted_total": 2, "deliveries_total": 7, "duplicates_total": 1, "stored_messages": 30,
 				"delivery_seconds": 2.5, "members": 3, "peers": 3},
 			absent: "memory_bytes"},
+		"a part is a fraction of a copy": {
+			status: `{"traffic":{"relays_sent":7,"parts":{"sent":6,"sent_copies":1.5,"duplicate_copies":0.25}},` +
+				`"counts":{"duplicates":1}}`,
+			want: want{"relays_total": 2.5, "duplicates_total": 1.25}},
 		"a membership": {status: `{"members":{"alive":6,"suspect":[9],"dead":[10],"left":[11]}}`,
 			want: want{"members": 7, "peers": 3}},
 		"an older node": {status: `{"messages":0,"forgotten":7,` + traffic + `}`,

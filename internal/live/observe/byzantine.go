@@ -58,9 +58,9 @@ func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 }
 
 // lacks reports whether a node has replied, but its reply does not contain the message.
-func lacks(r reply[[]wire.TracedMessage], message wire.TracedMessage) bool {
+func lacks(r reply[wire.TraceReply], message wire.TracedMessage) bool {
 	isMessage := func(m wire.TracedMessage) bool { return isSameMessage(m, message) }
-	return r.err == nil && !slices.ContainsFunc(r.value, isMessage)
+	return r.err == nil && !slices.ContainsFunc(r.value.Messages, isMessage)
 }
 
 // remarks returns the words that follow a node's delivery time in the tree.

@@ -15,6 +15,7 @@ type Node struct {
 	ID          int
 	Arrivals    []Arrival // in order; the first is the delivery
 	WithoutPath int       // the number of arrivals that are not in Arrivals, because their paths were not kept
+	UnusedParts float64   // the parts that no arrival stands for, in copies; see wire.TracedParts
 
 	IsByzantine  bool // the node is Byzantine, so the summary leaves it out
 	IsOutsider   bool // the node does not subscribe to the topic, so the summary leaves it out
@@ -44,6 +45,10 @@ type Summary struct {
 	Redundant   []Copy      `json:"redundant"`  // the duplicates, ordered by node and then by arrival
 	WithoutPath int         `json:"unkept"`     // the number of duplicates that are not in Redundant
 	Missing     []int       `json:"missing"`    // live nodes without the message, ascending
+
+	// UnusedParts counts the parts that led to no delivery, in copies. They are duplicates, and count for the RMR. Relays
+	// and Redundant leave them out.
+	UnusedParts float64 `json:"unused_parts,omitempty"`
 }
 
 // Copy is one arrival at one node.
@@ -85,6 +90,7 @@ func Summarize(origin int, live []Node) Summary {
 			continue
 		}
 		s.Nodes++
+		s.UnusedParts += node.UnusedParts
 		if len(node.Arrivals) == 0 {
 			s.Missing = append(s.Missing, node.ID)
 			continue
@@ -131,7 +137,7 @@ func Tally(messages ...Summary) *spread.Tally {
 		for _, d := range m.Deliveries {
 			tally.AddDelivery(i, d.Hop, d.At())
 		}
-		tally.AddCopies(float64(m.Relays))
+		tally.AddCopies(float64(m.Relays) + m.UnusedParts)
 	}
 	return tally
 }

@@ -42,6 +42,10 @@ type Traced struct {
 
 	NodeNames map[int]string `json:"node_names,omitempty"` // the names by node ID; see nodename.Table.Name
 
+	// HasParts says that the protocol sends parts. A rebuilt message has the path of its last part, and the nodes on
+	// that path may have got the message later, by another path, or never.
+	HasParts bool `json:"-"`
+
 	Live            []Node `json:"-"` // what each live node knows
 	names           nodename.Table
 	outsiders       []int // live nodes that have the message, but do not subscribe to its topic
@@ -82,7 +86,7 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 
 // askAllForMessage asks all nodes for the messages that match a query of Trace. Its results are as in askAll.
 func askAllForMessage(ctx context.Context, network *cluster.Network, query string) (
-	replies []reply[[]wire.TracedMessage], dead []int) {
+	replies []reply[wire.TraceReply], dead []int) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 
@@ -92,18 +96,17 @@ func askAllForMessage(ctx context.Context, network *cluster.Network, query strin
 		first, _ := texts.LoadOrStore(text, text)
 		return first.(string)
 	}
-	replies, dead = askAll(network, func(node int) ([]wire.TracedMessage, error) {
+	replies, dead = askAll(network, func(node int) (wire.TraceReply, error) {
 		return askForMessage(ctx, network, node, query, intern)
 	})
 
 	message, err := findMessage(query, replies)
-	wasFoundByText := err == nil && message.Text == query
-	if !wasFoundByText {
+	if err != nil || message.ID == query {
 		return replies, dead
 	}
 
-	// A node that has not found the text may still hold the message, with a changed text. So ask it again, by ID.
-	replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
+	// A node that has not found the message may hold it with a changed text, or hold parts of it. So ask again, by ID.
+	replies = parallel.Each(replies, func(r reply[wire.TraceReply]) reply[wire.TraceReply] {
 		if lacks(r, message) {
 			r.value, r.err = askByID(ctx, network, r.node, message.ID, intern)
 		}
@@ -131,31 +134,35 @@ func (t *Traced) Notes() (notes []string) {
 // askForMessage asks one node for the message whose ID is the query. If the query is no ID, or the node has no message
 // with that ID, it asks for the messages whose text is the query.
 func askForMessage(ctx context.Context, network *cluster.Network, node int,
-	query string, intern func(string) string) ([]wire.TracedMessage, error) {
+	query string, intern func(string) string) (wire.TraceReply, error) {
 	c, err := network.Dial(ctx, node)
 	if err != nil {
-		return nil, err
+		return wire.TraceReply{}, err
 	}
 	defer c.Close()
 
+	var byID wire.TraceReply
 	if _, _, err := gossip.ParseID(query); err == nil {
-		traced, err := c.TraceSharing(ctx, wire.TraceRequest{ID: query}, intern)
-		if err != nil || len(traced) > 0 {
-			return traced, err
+		byID, err = c.TraceSharing(ctx, wire.TraceRequest{ID: query}, intern)
+		if err != nil || len(byID.Messages) > 0 {
+			return byID, err
 		}
 	}
-	return c.TraceSharing(ctx, wire.TraceRequest{Text: query}, intern)
+
+	byText, err := c.TraceSharing(ctx, wire.TraceRequest{Text: query}, intern)
+	byText.Parts = append(byText.Parts, byID.Parts...) // a node may have parts of a message that it lacks
+	return byText, err
 }
 
 func askByID(ctx context.Context, network *cluster.Network, node int,
-	id string, intern func(string) string) ([]wire.TracedMessage, error) {
-	return Ask(ctx, network, node, func(c *client.Client, ctx context.Context) ([]wire.TracedMessage, error) {
+	id string, intern func(string) string) (wire.TraceReply, error) {
+	return Ask(ctx, network, node, func(c *client.Client, ctx context.Context) (wire.TraceReply, error) {
 		return c.TraceSharing(ctx, wire.TraceRequest{ID: id}, intern)
 	})
 }
 
 // newTraced finds the message in the replies, and summarizes how it spread.
-func newTraced(query string, replies []reply[[]wire.TracedMessage], dead []int,
+func newTraced(query string, replies []reply[wire.TraceReply], dead []int,
 	clocks *cluster.Clocks) (Traced, error) {
 	message, err := findMessage(query, replies)
 	if err != nil {
@@ -182,31 +189,45 @@ func newTraced(query string, replies []reply[[]wire.TracedMessage], dead []int,
 		}
 
 		sinceAccepted := func(ns int64) int64 { return clocks.Convert(r.node, ns) - t.AcceptedNS }
-		node := Node{ID: r.node}
-		for _, m := range r.value {
-			if isSameMessage(m, message) {
-				node.HoldsChanged = isForged(m)
-				node.GotChanged = isForged(m) && !m.Replaced
-				node.WithoutPath = m.WithoutPath
-				node.Arrivals = arrivals(m, sinceAccepted)
-			}
-		}
-		t.Live = append(t.Live, node)
+		t.Live = append(t.Live, newNode(r, message, sinceAccepted))
+		t.HasParts = t.HasParts || len(r.value.Parts) > 0
 	}
 
 	if clocks.Uncertainty > 0 { // the nodes run on several hosts
 		t.Clocks = clocks
-		restoreCausality(t.Live)
+		if !t.HasParts { // a node may forward parts before its own delivery
+			restoreCausality(t.Live)
+		}
 	}
 	t.Summary = Summarize(message.Origin, t.Live)
 	return t, nil
 }
 
+// newNode returns what a node's reply says about a message.
+func newNode(r reply[wire.TraceReply], message wire.TracedMessage, sinceAccepted func(unixNS int64) int64) Node {
+	node := Node{ID: r.node}
+	for _, m := range r.value.Messages {
+		if isSameMessage(m, message) {
+			node.HoldsChanged = isForged(m)
+			node.GotChanged = isForged(m) && !m.Replaced
+			node.WithoutPath = m.WithoutPath
+			node.Arrivals = arrivals(m, sinceAccepted)
+		}
+	}
+
+	for _, parts := range r.value.Parts {
+		if parts.TimeNS == message.TimeNS {
+			node.UnusedParts = parts.Unused
+		}
+	}
+	return node
+}
+
 // firstArrival returns the earliest time at which a message arrived at any node that has replied, in Unix ns.
-func firstArrival(message wire.TracedMessage, replies []reply[[]wire.TracedMessage],
+func firstArrival(message wire.TracedMessage, replies []reply[wire.TraceReply],
 	clocks *cluster.Clocks) (first int64) {
 	for _, r := range replies {
-		for _, m := range r.value {
+		for _, m := range r.value.Messages {
 			if isSameMessage(m, message) && len(m.Arrivals) > 0 {
 				at := clocks.Convert(r.node, m.Arrivals[0].AtNS)
 				if first == 0 || at < first {
@@ -263,7 +284,7 @@ func arrivals(m wire.TracedMessage, sinceAccepted func(unixNS int64) int64) []Ar
 
 // findMessage returns the message in the replies whose ID or text is the query, or the latest message for "". A
 // match by ID has priority over a text that looks like an ID. It fails if no message matches, or several do.
-func findMessage(query string, replies []reply[[]wire.TracedMessage]) (wire.TracedMessage, error) {
+func findMessage(query string, replies []reply[wire.TraceReply]) (wire.TracedMessage, error) {
 	// The nodes report only messages that match the query, so it remains to collect the distinct messages.
 	var found []wire.TracedMessage
 	var lastErr error
@@ -275,7 +296,7 @@ func findMessage(query string, replies []reply[[]wire.TracedMessage]) (wire.Trac
 		}
 
 		replied++
-		for _, m := range r.value {
+		for _, m := range r.value.Messages {
 			if m.ID == query {
 				return m, nil
 			}

@@ -23,9 +23,9 @@ func tracedAs(id string, ns int64, path ...int) wire.TracedMessage {
 }
 
 // said returns the replies of the nodes 1, 2 and so on.
-func said(messages ...[]wire.TracedMessage) (answers []reply[[]wire.TracedMessage]) {
+func said(messages ...[]wire.TracedMessage) (answers []reply[wire.TraceReply]) {
 	for i, m := range messages {
-		answers = append(answers, reply[[]wire.TracedMessage]{node: i + 1, value: m})
+		answers = append(answers, reply[wire.TraceReply]{node: i + 1, value: wire.TraceReply{Messages: m}})
 	}
 	return answers
 }
@@ -35,7 +35,7 @@ func TestTheMessageThatIsMeant(t *testing.T) {
 	silent := &problem.Error{Kind: problem.TimedOut, Text: "node 1 does not answer"}
 	tests := map[string]struct {
 		message string
-		answers []reply[[]wire.TracedMessage]
+		answers []reply[wire.TraceReply]
 		want    string
 		problem string
 		kind    problem.Kind
@@ -50,7 +50,7 @@ func TestTheMessageThatIsMeant(t *testing.T) {
 			`none of the 2 responding nodes has the message "a"`, problem.NoSuchNode},
 		"none, of one node": {"a", said(nil), "", `the only responding node does not have the message "a"`,
 			problem.NoSuchNode},
-		"no answer at all": {"a", []reply[[]wire.TracedMessage]{{node: 1, err: silent}}, "",
+		"no answer at all": {"a", []reply[wire.TraceReply]{{node: 1, err: silent}}, "",
 			"node 1 does not answer", problem.TimedOut},
 	}
 	for name, test := range tests {
@@ -76,7 +76,7 @@ func TestTraceOfStrangePaths(t *testing.T) {
 		[]wire.TracedMessage{tracedAs("a_7", 7, -1, 0, 5, 5)},
 		[]wire.TracedMessage{{ID: "a_7"}},
 	)
-	answers = append(answers, reply[[]wire.TracedMessage]{node: 9, err: io.EOF})
+	answers = append(answers, reply[wire.TraceReply]{node: 9, err: io.EOF})
 	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	assert.Equal(t, []int{4, 9}, result.Missing)
@@ -94,8 +94,8 @@ func TestTraceReport(t *testing.T) {
 	twice.WithoutPath = 3
 	answers := said([]wire.TracedMessage{origin}, []wire.TracedMessage{twice},
 		[]wire.TracedMessage{tracedAs("a_7", 7, 1, 5, 6, 7, 3)})
-	answers = append(answers, reply[[]wire.TracedMessage]{node: 5, err: io.EOF},
-		reply[[]wire.TracedMessage]{node: 7})
+	answers = append(answers, reply[wire.TraceReply]{node: 5, err: io.EOF},
+		reply[wire.TraceReply]{node: 7})
 	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
 	require.NoError(t, err)
 	var out strings.Builder
@@ -137,4 +137,22 @@ func TestArrivalsKeepTheirOrder(t *testing.T) {
 		times = append(times, node.Arrivals[0].At)
 	}
 	assert.Equal(t, []time.Duration{7, 7, 0, 0, 7, 9}, times)
+}
+
+// Node 2 has too few parts, but has forwarded the last one that node 3 needed.
+func TestTraceOfParts(t *testing.T) {
+	answers := said([]wire.TracedMessage{tracedAs("a_7", 7, 1)}, nil, []wire.TracedMessage{tracedAs("a_7", 7, 1, 2, 3)})
+	for i, unused := range []float64{0, 0.75, 0.5} {
+		answers[i].value.Parts = []wire.TracedParts{{TimeNS: 7, Unused: unused}, {TimeNS: 8, Unused: 100}}
+	}
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
+	require.NoError(t, err)
+	assert.Equal(t, 1, result.Relays)
+	assert.Equal(t, 1.25, result.UnusedParts)
+	assert.Equal(t, 1.25, result.RMR)
+
+	var out strings.Builder
+	require.NoError(t, result.WriteText(text.Page{Writer: &out}))
+	assert.Contains(t, out.String(), "(2)  forwarded a part\n")
+	assert.Regexp(t, `Copies received +2.25 .*\nDuplicates +1.25\n`, out.String())
 }

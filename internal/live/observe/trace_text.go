@@ -36,12 +36,16 @@ func (t Traced) WriteText(p text.Page) error {
 // whyNoDelivery explains a branch without a delivery: other nodes got the message through this node, but the node
 // itself does not report how that copy reached it.
 func (t *Traced) whyNoDelivery(node int) string {
+	isLive := slices.ContainsFunc(t.Live, func(n Node) bool { return n.ID == node })
+	isSilent := slices.Contains(t.Unanswered, node) || slices.Contains(t.silentOutsiders, node)
 	switch {
+	case t.HasParts && isLive && !isSilent:
+		return "forwarded a part"
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
 		return "lost the message and received it again"
-	case slices.Contains(t.Unanswered, node), slices.Contains(t.silentOutsiders, node):
+	case isSilent:
 		return "not responding"
-	case slices.ContainsFunc(t.Live, func(n Node) bool { return n.ID == node }):
+	case isLive:
 		return "no longer has the message"
 	}
 	return "dead or removed"
@@ -67,6 +71,9 @@ func (t Traced) WriteDuplicates(p text.Page) error {
 
 	if t.WithoutPath > 0 {
 		table.Row("", "", fmt.Sprintf("and %d more that were counted but not recorded", t.WithoutPath))
+	}
+	if t.UnusedParts > 0 {
+		table.Row("", "", copiesText(t.UnusedParts)+" copies in parts, which nodes count but do not record")
 	}
 	return table.Write(p)
 }
@@ -108,8 +115,7 @@ func (t *Traced) summary(p text.Page) *text.Table {
 	}
 	table.Row("Nodes by hop", strings.Join(hops, ", "))
 
-	table.Row("Relays received", strconv.Itoa(t.Relays))
-	table.Row("Duplicates", strconv.Itoa(len(t.Redundant)+t.WithoutPath))
+	t.addCopyRows(table)
 	rmr := fmt.Sprintf("%.2f", t.RMR)
 	if t.Reached < t.Nodes {
 		rmr += " (meaningful only at 100% coverage)"
@@ -122,3 +128,18 @@ func (t *Traced) summary(p text.Page) *text.Table {
 	}
 	return table
 }
+
+// addCopyRows adds the rows that count the copies.
+func (t *Traced) addCopyRows(table *text.Table) {
+	duplicates := len(t.Redundant) + t.WithoutPath
+	if !t.HasParts {
+		table.Row("Relays received", strconv.Itoa(t.Relays))
+		table.Row("Duplicates", strconv.Itoa(duplicates))
+		return
+	}
+
+	table.Row("Copies received", copiesText(float64(t.Relays)+t.UnusedParts)+" (a part counts as a fraction)")
+	table.Row("Duplicates", copiesText(float64(duplicates)+t.UnusedParts))
+}
+
+func copiesText(copies float64) string { return text.Fixed(copies, 2) }

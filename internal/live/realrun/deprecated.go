@@ -130,6 +130,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 // counted without their paths.
 func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error) {
 	index := make(map[gossip.Key]int) // the position of each message in o.messages
+	isAfterCopy := false              // the previous arrival was a whole copy, so a delivery needs no parts
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		isDelivery := r.Kind == trace.Delivered
 		isPayloadArrival := r.Kind == trace.Received && r.Packet.Kind.Payload()
@@ -146,11 +147,18 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 
 		traced := &o.messages[index[m.Key]]
 		node := &traced.Live[r.Node-1]
-		if len(node.Arrivals) > 0 {
+		switch {
+		case r.Packet.Kind.CarriesPart():
+			node.UnusedParts += r.Packet.Copies()
+		case len(node.Arrivals) > 0:
 			node.WithoutPath++
-		} else if isDelivery {
+		case isDelivery:
 			node.Arrivals = []observe.Arrival{{Path: r.Packet.Path, At: r.At - time.Duration(traced.AcceptedNS)}}
+			if !isAfterCopy {
+				node.UnusedParts = max(node.UnusedParts-1, 0)
+			}
 		}
+		isAfterCopy = isPayloadArrival && !r.Packet.Kind.CarriesPart()
 	})
 
 	o.Result, err = sim.NewWorker().Run(ctx, cfg)

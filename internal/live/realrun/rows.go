@@ -47,17 +47,18 @@ func deliveriesOf(messages ...observe.Traced) sim.Deliveries {
 
 // duplicatesOf returns the duplicates per message at each of the nodes.
 func duplicatesOf(messages []observe.Traced, nodes []int) (duplicates sim.Column) {
-	counts := make(map[int]int)
+	counts := make(map[int]float64)
 	for _, m := range messages {
 		for _, node := range m.Live {
+			counts[node.ID] += node.UnusedParts
 			if len(node.Arrivals) > 0 {
-				counts[node.ID] += len(node.Arrivals) - 1 + node.WithoutPath
+				counts[node.ID] += float64(len(node.Arrivals) - 1 + node.WithoutPath)
 			}
 		}
 	}
 
 	for _, id := range nodes {
-		duplicates = append(duplicates, sim.Cell{ID: id, Value: float64(counts[id]) / float64(len(messages))})
+		duplicates = append(duplicates, sim.Cell{ID: id, Value: counts[id] / float64(len(messages))})
 	}
 	return duplicates
 }

@@ -105,10 +105,14 @@ func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 
 	for i := range message.Live {
 		node := &message.Live[i]
+		hadDelivery := len(node.Arrivals) > 0
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
 		if len(node.Arrivals) == 0 { // the node did not have the message yet
 			node.HoldsChanged, node.GotChanged = false, false
 			node.WithoutPath = 0 // it counts duplicates, which came even later than the delivery
+			if hadDelivery {     // most of its parts came after the end too
+				node.UnusedParts = 0
+			}
 		}
 	}
 	message.Summary = observe.Summarize(message.Origin, message.Live)

@@ -32,6 +32,10 @@ func (p *processes) sentBy(n nodeReport) wire.Traffic {
 		BytesSent:        n.Traffic.BytesSent - before.BytesSent,
 		ControlBytesSent: n.Traffic.ControlBytesSent - before.ControlBytesSent,
 		MemberBytesSent:  n.Traffic.MemberBytesSent - before.MemberBytesSent,
+		Parts: wire.PartTraffic{
+			Sent:       n.Traffic.Parts.Sent - before.Parts.Sent,
+			SentCopies: n.Traffic.Parts.SentCopies - before.Parts.SentCopies,
+		},
 	}
 }
 
@@ -65,13 +69,13 @@ func (p *processes) setTraffic(r *sim.Result, reports []nodeReport, messages int
 	r.Set("control_bytes", float64(controlBytes))
 
 	audience := p.ofAudience(reports)
-	var relaysOfAudience int64
+	var copiesOfAudience float64
 	for _, n := range audience {
-		relaysOfAudience += p.sentBy(n).RelaysSent
+		copiesOfAudience += p.sentBy(n).CopiesSent()
 	}
-	r.Set("traffic", spread.Traffic(float64(relaysOfAudience), messages, len(audience)))
+	r.Set("traffic", spread.Traffic(copiesOfAudience, messages, len(audience)))
 	r.SetNodeValue(p.Request, "traffic", p.valuesOf(audience, func(n nodeReport) (float64, bool) {
-		return spread.Traffic(float64(p.sentBy(n).RelaysSent), messages, 1), messages > 0
+		return spread.Traffic(p.sentBy(n).CopiesSent(), messages, 1), messages > 0
 	}))
 }
 

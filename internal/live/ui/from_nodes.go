@@ -84,6 +84,14 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 		}
 	}
 
+	// A rebuilt message is shown as its last part, whose sender need not have had the message.
+	if m.HasParts {
+		for i, c := range copies {
+			copies[i].start = max(c.end-latency.Microseconds(), 0)
+		}
+		return copies
+	}
+
 	// Follow the path of each copy to find when the copy left its sender. If a node on the path has no known delivery,
 	// estimate that delivery, and append it to copies. The loop does not visit the appended copies.
 	slices.SortStableFunc(copies, byEnd)

@@ -60,10 +60,10 @@ func newNetworkState(resting recording.Recording, rec record.Network, nodes []cl
 
 // load holds the sums of the counters of all nodes at one moment. A node's counts are lost when it exits.
 type load struct {
-	At         int64 `json:"at"` // Unix ms
-	Deliveries int64 `json:"deliveries"`
-	Duplicates int64 `json:"duplicates"`
-	Bytes      int64 `json:"bytes"`
+	At         int64   `json:"at"` // Unix ms
+	Deliveries int64   `json:"deliveries"`
+	Duplicates float64 `json:"duplicates"` // a part counts as a fraction, until its message is delivered
+	Bytes      int64   `json:"bytes"`
 
 	// SlowestMS is the longest time from acceptance to delivery since the last survey; 0 if nothing was delivered.
 	SlowestMS int64 `json:"slowest_ms"`
@@ -75,10 +75,9 @@ func (l *load) add(node wire.Traffic) {
 	for _, messages := range node.Delays {
 		deliveries += messages
 	}
-	arrivals := node.RelaysReceived - node.OtherTopics // without the relays that were dropped for their topic
 
 	l.Deliveries += deliveries
-	l.Duplicates += arrivals - deliveries
+	l.Duplicates += node.CopiesReceived() - float64(deliveries)
 	l.Bytes += node.BytesSent
 }
 

@@ -109,15 +109,19 @@ func (c *Client) Await(ctx context.Context, wanted wire.AwaitRequest) (wire.Awai
 
 // Trace returns what the node knows about how messages reached it.
 func (c *Client) Trace(ctx context.Context, query wire.TraceRequest) ([]wire.TracedMessage, error) {
-	return c.TraceSharing(ctx, query, func(text string) string { return text })
+	reply, err := c.TraceSharing(ctx, query, func(text string) string { return text })
+	return reply.Messages, err
 }
 
-// TraceSharing is like Trace, but replaces each ID and text with the equal string that share returns. All nodes send
-// the same texts, so a caller that queries many nodes can keep a single copy of each.
+// TraceSharing is like Trace, but also returns the parts, and replaces each ID and text with the equal string that
+// share returns. All nodes send the same texts, so a caller that queries many nodes can keep a single copy of each.
 func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
-	share func(string) string) (traced []wire.TracedMessage, _ error) {
+	share func(string) string) (reply wire.TraceReply, _ error) {
 	read := func(d *decoder) error {
 		return d.object(func(name string) error {
+			if name == "parts" {
+				return d.decode(&reply.Parts)
+			}
 			if name != "messages" {
 				return d.skip()
 			}
@@ -125,7 +129,7 @@ func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 				var m wire.TracedMessage
 				err := d.decode(&m)
 				m.ID, m.Text = share(m.ID), share(m.Text)
-				traced = append(traced, m)
+				reply.Messages = append(reply.Messages, m)
 				return err
 			})
 		})
@@ -133,9 +137,9 @@ func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 
 	request := wire.AppendRequest(nil, wire.VerbTrace, query)
 	if err := c.exchange(ctx, request, func() error { return c.decodeLine(read) }); err != nil {
-		return nil, err
+		return wire.TraceReply{}, err
 	}
-	return traced, nil
+	return reply, nil
 }
 
 // Deliveries returns the first arrival of each message, in order, from the given position on.

@@ -11,6 +11,9 @@ import (
 // countReceived counts a packet from a peer, before the core handles it.
 func (d *driver) countReceived(p *gossip.Packet) {
 	switch {
+	case p.Kind.CarriesPart():
+		d.traffic.RelaysReceived++
+		d.countReceivedPart(p)
 	case p.Kind.Payload():
 		d.traffic.RelaysReceived++
 		d.countNeedless(p.Message, 1)
@@ -19,14 +22,27 @@ func (d *driver) countReceived(p *gossip.Packet) {
 	}
 }
 
+// undoReceived takes a text that the core has rejected out of the duplicates.
+func (d *driver) undoReceived(ev *gossip.Event, rejected *gossip.Action) {
+	if d.isRebuilt(ev, rejected) {
+		d.countRebuilt(ev, rejected) // wire.PartTraffic keeps its parts, because a counter must not decrease
+		return
+	}
+	d.countNeedless(rejected.Packet.Message, -1)
+}
+
 // countNeedless counts copies of a message that the node did not need, because it already stores the message or does
 // not subscribe to the topic. copies is 1 when a copy arrives, and -1 to undo the count if the core rejects the copy.
 func (d *driver) countNeedless(m *gossip.Message, copies int64) {
 	if _, isStored := d.core.Store().Find(m.Key); isStored {
 		d.counts.Duplicates += copies
-	} else if !d.core.Subscribes(m.Topic) && m.Origin != d.core.ID() {
+	} else if d.isOfOtherTopic(m) {
 		d.traffic.OtherTopics += copies
 	}
+}
+
+func (d *driver) isOfOtherTopic(m *gossip.Message) bool {
+	return !d.core.Subscribes(m.Topic) && m.Origin != d.core.ID()
 }
 
 // countDelay adds a message from a peer to the histogram of delays. delay is the message's age at its first arrival.

@@ -44,6 +44,8 @@ type driver struct {
 	traffic wire.Traffic
 	counts  wire.Counts
 
+	unusedParts unusedParts
+
 	waits    []*wait
 	watchers []*watcher
 	tagWatch tagWatch
@@ -89,6 +91,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}, maxLine: cfg.lineLimit()}
 	d.pace = newPace(cfg.Nodes)
 	d.urgentPace = newPace(cfg.Nodes)
+	d.unusedParts = newUnusedParts(d.protocol)
 	for _, setting := range cfg.Protocol.Settings() {
 		d.params = append(d.params, wire.Param(setting))
 	}
@@ -156,6 +159,7 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 		switch a.Kind {
 		case gossip.Deliver:
 			d.deliver(a)
+			d.countRebuilt(&ev, a)
 			delivered = cmp.Or(delivered, a.Packet.Message)
 		case gossip.SetTimer:
 			if isFirst := d.timers.Set(a.At, a.Timer); isFirst {
@@ -168,9 +172,10 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.send(a)
 		case gossip.Conflict, gossip.Replace:
 			d.noteConflict(a)
+			d.countRebuilt(&ev, a)
 		case gossip.Reject:
 			d.noteRejected(a.Peer, a.Packet.Message)
-			d.countNeedless(a.Packet.Message, -1) // undoes the count of countReceived
+			d.undoReceived(&ev, a)
 		case gossip.Notify:
 			d.noteMember(a)
 		case gossip.NewPeers:

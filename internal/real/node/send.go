@@ -54,7 +54,7 @@ func (d *driver) send(a *gossip.Action) {
 	fits := d.carry(p, &a.Packet, priority, limit)
 	switch {
 	case fits:
-		d.countSent(p.link, a.Packet.Kind)
+		d.countSent(p.link, &a.Packet)
 	case isResent:
 		p.link.hasSkipped = true
 	default:
@@ -64,15 +64,15 @@ func (d *driver) send(a *gossip.Action) {
 
 // countSent counts the packet in d.line as sent. The bytes of a batched packet are counted later, when the batch is
 // compressed.
-func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
+func (d *driver) countSent(l *link, p *gossip.Packet) {
 	size := int64(len(d.line))
 	if isBatched := l.out.hasBatches(); isBatched { // while any batch waits, every new packet is batched
 		size = 0
 	}
 
 	d.traffic.BytesSent += size
-	if kind.Payload() {
-		d.traffic.CountRelay(kind)
+	if p.Kind.Payload() {
+		d.traffic.CountRelay(p)
 	} else {
 		d.traffic.ControlSent++
 		d.traffic.ControlBytesSent += size

@@ -121,22 +121,22 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 		}
 	}
 
-	found := n.tracedRecords(text, ns)
+	found, parts := n.tracedRecords(text, ns)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
 	w.List(len(found), ",", func(i int) { w.Traced(found[i]) })
+	w.TracedParts(parts)
 	fmt.Fprintln(w, "}")
 	return nil
 }
 
-// tracedRecords returns the latest messages that match a text and a time (Unix ns), oldest first. If both are zero, all
-// messages match.
+// tracedRecords returns the latest messages that match a text and a time (Unix ns), oldest first, and their parts. If
+// both are zero, all messages match.
 //
 // A Byzantine node can replace the text of a message with a forged one. If ns is 0, a search for the original text also
 // finds the forged message. If ns is given, a message with that time matches if the texts are equal, or if either text
 // is forged.
-func (n *Node) tracedRecords(text string, ns int64) []gossip.Record {
-	var found []gossip.Record
+func (n *Node) tracedRecords(text string, ns int64) (found []gossip.Record, parts []wire.TracedParts) {
 	wantsForged := gossip.IsForged(text)
 	matches := func(r *gossip.Record) bool {
 		m := r.Message
@@ -154,9 +154,10 @@ func (n *Node) tracedRecords(text string, ns int64) []gossip.Record {
 				found = append(found, r)
 			}
 		}
+		slices.Reverse(found)
+		parts = d.tracedParts(found, ns)
 	})
-	slices.Reverse(found)
-	return found
+	return found, parts
 }
 
 func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
