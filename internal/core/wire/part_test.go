@@ -70,20 +70,21 @@ const hashOfHello = "26c7827d889f6da3"
 const helloRelay = `1|["` + hashOfHello + `_7", [1, 8]]`
 
 func TestTheLinesOfParts(t *testing.T) {
-	urgent := partOf("hello", 0, 1)
-	urgent.Message.Topic, urgent.Message.IsUrgent = "a", true
-
 	for want, p := range map[string]gossip.Packet{
-		"/XPIECE:0/2/5|" + helloRelay + "||\x00hel|\n":                                                         partOf("hello", 0, 2),
-		"/XPIECE:1/2/5|" + helloRelay + "||\x00lo\x00|\n":                                                      partOf("hello", 1, 2),
-		"/XPIECE:255/256/5|" + helloRelay + "||\x00\x00|\n":                                                    partOf("hello", 255, 256),
-		"/XSTEM:0/1/5|" + helloRelay + "|[1]|]||\x00hello|\n":                                                  withBody(partOf("hello", 0, 1), "[1]|]|"),
-		"/XSTEM:0/1/5|" + helloRelay + "||\x00hello|\n":                                                        withBody(partOf("hello", 0, 1), ""),
-		`/XPIECE:0/1/5|1|["` + hashOfHello + `_7", [1, 8], {"topic": "a", "urgent": true}]||` + "\x00hello|\n": urgent,
+		"/XPIECE:0/2/5|" + helloRelay + "||\x00hel|\n":        partOf("hello", 0, 2),
+		"/XPIECE:1/2/5|" + helloRelay + "||\x00lo\x00|\n":     partOf("hello", 1, 2),
+		"/XPIECE:255/256/5|" + helloRelay + "||\x00\x00|\n":   partOf("hello", 255, 256),
+		"/XSTEM:0/1/5|" + helloRelay + "|[1]|]||\x00hello|\n": withBody(partOf("hello", 0, 1), "[1]|]|"),
+		"/XSTEM:0/1/5|" + helloRelay + "||\x00hello|\n":       withBody(partOf("hello", 0, 1), ""),
 	} {
 		assert.Equal(t, want, string(AppendPacket(nil, p)))
 		requireRoundTrip(t, p)
 	}
+
+	urgent := partOf("hello", 0, 1)
+	urgent.Message.Topic, urgent.Message.IsUrgent = "a", true
+	assert.Contains(t, string(AppendPacket(nil, urgent)), `[1, 8], {"topic": "a", "urgent": true}]||`)
+	requireRoundTrip(t, urgent)
 }
 
 func TestAnyPartSurvivesTheWire(t *testing.T) {

@@ -46,8 +46,8 @@ type Summary struct {
 	WithoutPath int         `json:"unkept"`     // the number of duplicates that are not in Redundant
 	Missing     []int       `json:"missing"`    // live nodes without the message, ascending
 
-	// UnusedParts counts the parts that led to no delivery, in copies. They are duplicates, and count for the RMR. Relays
-	// and Redundant leave them out.
+	// UnusedParts counts the parts that led to no delivery, in copies. They are duplicates, and count for the RMR.
+	// Relays and Redundant leave them out.
 	UnusedParts float64 `json:"unused_parts,omitempty"`
 }
 

@@ -12,7 +12,7 @@ import (
 // cannot count them, because it lacks a message until enough parts have arrived, and perhaps for ever. Node.mu guards
 // the counts.
 type unusedParts struct {
-	byTime  map[int64]unusedCount // by the time of the message; nil unless the protocol sends parts
+	byTime  map[int64]unusedCount // the key is a message's time; the map is nil unless the protocol sends parts
 	pruneAt int                   // the size of byTime at which add removes the messages that are not stored
 }
 
