@@ -3,5 +3,6 @@
 //	testenv     shared helpers
 //	gossiptest  nodes in virtual time, and the conformance suite that every protocol passes
 //	overlays    two memberships that use only the public API
+//	partstest   protocols that send parts
 //	e2e         the tests of the built programs, and of the manual
 package test

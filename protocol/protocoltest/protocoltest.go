@@ -23,6 +23,8 @@ import (
 //   - the same seed gives the same run, also through the wire format, and nodes share no state;
 //   - no damaged or unexpected packet causes a panic;
 //   - messages spread, runs end, and nodes cope with topics and with forgetting messages;
+//   - a protocol with a [protocol.Part] copes with any index, with damaged and repeated parts, and with messages that
+//     it can never rebuild, and drops the parts of messages that the node has forgotten;
 //   - a Reliable protocol reaches all nodes in random schedules of lost links, crashes and restarts.
 //
 // Later releases may find more mistakes.

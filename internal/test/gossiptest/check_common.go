@@ -86,6 +86,12 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind)
 	})
 
+	for _, e := range examples {
+		if e.kind.CarriesPart() {
+			s.injectOddParts(e)
+		}
+	}
+
 	stranger := gossip.NodeID(len(s.nodes) + 1) // a node that does not exist
 	for _, e := range examples {
 		// The receiver is replaced by a new node, which has sent no request that the line could be a reply to.

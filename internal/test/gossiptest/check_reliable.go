@@ -51,6 +51,7 @@ func checkReportedLosses(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 func checkBurst(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	const messages = 5000
 	n := newLine(t, protocol)
+	n.widenLinksForParts()
 	for range messages {
 		n.Publish(1, "x", 1)
 	}

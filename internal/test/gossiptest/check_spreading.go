@@ -44,8 +44,7 @@ func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		}
 		return deliveries > messages // the origins alone account for one delivery per message
 	}
-	require.True(t, s.ElapseUntil(hasSpread),
-		"no message reaches a second node: Delivered must spread it")
+	require.True(t, s.ElapseUntil(hasSpread), "no message reaches a second node: %s", spreadAdvice(protocol.Info()))
 	s.requireCoverage()
 	s.requireSafety()
 }
@@ -155,7 +154,7 @@ func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	}
 
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
-	hasStoppedSpreading := n.Sent[gossip.Relay]+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive)
+	hasStoppedSpreading := n.sentUnasked()+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive)
 	assert.True(t, hasStoppedSpreading,
 		"nodes still offer a message or are Active after 5 minutes, so a simulation would not end: "+
 			"set Setup.Endless")
@@ -166,6 +165,7 @@ func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	const chunkSize = slab.ChunkSize // stores and protocols free their memory in chunks of this many messages
 	n := newLine(t, protocol)
+	n.widenLinksForParts()
 	n.RestartWithLimits(gossip.Limits{Retain: time.Second}, 1, 2)
 	for i := range 3 * (chunkSize + 1) {
 		n.Publish(gossip.NodeID(1+i%3), "x", 1)

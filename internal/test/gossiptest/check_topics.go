@@ -49,7 +49,7 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	assert.Zero(t, n.Sent[gossip.Repair], "nodes go on repairing messages of topics")
 	defaults := NewProtocol(t, protocol.Info(), "")
 	if protocol.Info().Reliable && slices.Equal(protocol.Settings(), defaults.Settings()) {
-		assert.Zero(t, n.Sent[gossip.Relay], "nodes go on sending messages that their receivers drop: see "+
+		assert.Zero(t, n.sentUnasked(), "nodes go on sending messages that their receivers drop: see "+
 			"Env.Declines and Behavior.Refused")
 	}
 

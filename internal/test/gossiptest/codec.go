@@ -28,7 +28,7 @@ type example struct {
 func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p gossip.Packet) gossip.Packet {
 	c.line = wire.AppendPacket(c.line[:0], p)
 	text := c.line[:len(c.line)-1]
-	if bytes.ContainsAny(text, "\r\n") || !utf8.Valid(text) {
+	if !isOneLine(text, p) {
 		t.Fatalf("the packet %q is not one line of valid UTF-8: AppendText must escape line breaks and "+
 			"binary data", text)
 	}
@@ -63,6 +63,18 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 	}
 	c.keep(example{route: route{from, to.ID()}, kind: p.Kind, line: text})
 	return *decoded
+}
+
+// isOneLine reports whether the encoding of a packet is one line of valid UTF-8. The piece of a part is exempt: it may
+// have any byte other than a newline.
+func isOneLine(text []byte, p gossip.Packet) bool {
+	isText := func(b []byte) bool { return !bytes.ContainsAny(b, "\r\n") && utf8.Valid(b) }
+	if !p.Kind.CarriesPart() {
+		return isText(text)
+	}
+
+	hasValidBody := p.Control == nil || isText(wire.AppendBody(nil, p))
+	return hasValidBody && !bytes.Contains(text, []byte("\n"))
 }
 
 // keep records two examples of each kind: the first line, and the longest line so far.

@@ -37,6 +37,7 @@ func (n *Network) Step(id gossip.NodeID, ev gossip.Event) {
 			n.deliver(id, &a.Packet)
 		case gossip.Send:
 			n.requireListed(a.Packet.Kind)
+			n.requireShortPath(&a.Packet)
 			if n.transcript != nil {
 				n.Logf("  %d sends to %d: %s", id, a.Peer, describePacket(a.Packet))
 			}
@@ -127,16 +128,16 @@ func (n *Network) Settle(maxPackets int) {
 	}
 }
 
-// Elapse lets time pass. Timers fire, and each link delivers about one packet per millisecond.
+// Elapse lets time pass. Timers fire, and each link delivers about linkWidth packets per millisecond.
 func (n *Network) Elapse(span time.Duration) {
 	end := n.Now + span
 	for {
 		n.fireDueTimers()
 		switch {
 		case len(n.busy) > 0:
-			// Each busy link should deliver one packet per millisecond. So the mean gap between two arrivals is 1 ms
-			// divided by the number of busy links, and the gap is drawn uniformly from 0 to twice that mean.
-			maxGap := int(2*time.Millisecond) / len(n.busy)
+			// The mean gap between two arrivals is 1 ms divided by the total width of the busy links. The gap is drawn
+			// uniformly from 0 to twice that mean.
+			maxGap := int(2*time.Millisecond) / (len(n.busy) * n.linkWidth)
 			n.Now += time.Duration(n.random.IntN(1 + maxGap))
 			n.arriveAtRandom()
 		case n.hasTimerBy(end):

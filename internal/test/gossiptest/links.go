@@ -145,7 +145,7 @@ func (n *Network) send(l *link, p gossip.Packet) (isSent bool) {
 		n.mass.add(p.Mass())
 	}
 
-	if len(l.packets) > maxInFlight {
+	if len(l.packets) > maxInFlight*n.linkWidth {
 		n.t.Fatalf("%d packets are in flight from node %d to node %d, the last of kind %s: "+
 			"the nodes send packets faster than they arrive", len(l.packets), l.from, l.to, p.Kind)
 	}

@@ -33,6 +33,9 @@ type Network struct {
 	protocol *gossip.Protocol
 	limits   gossip.Limits // the limits for nodes that start from now on
 
+	// linkWidth is how many packets a link delivers per millisecond. It also multiplies maxInFlight.
+	linkWidth int
+
 	nodes  map[gossip.NodeID]*process
 	links  map[route]*link
 	busy   []*link        // the links that have packets in flight and are not held, in a deterministic order
@@ -88,6 +91,8 @@ func emptyNetwork(t testing.TB, protocol *gossip.Protocol, seed uint64) *Network
 		protocol: protocol,
 		nodes:    map[gossip.NodeID]*process{},
 		links:    map[route]*link{},
+
+		linkWidth: 1,
 	}
 }
 

@@ -110,6 +110,7 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 	default:
 		s.variants = append(s.variants, lingerVariant)
 		s.checks = append(s.checks, spreadingChecks()...)
+		s.checks = append(s.checks, partChecks(row)...)
 	}
 
 	if row.Reliable {

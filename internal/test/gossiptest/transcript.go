@@ -67,6 +67,9 @@ func describePacket(p gossip.Packet) string {
 			return describeMessage(p) // a transcript omits the name of this most common kind
 		}
 		text += " " + describeMessage(p)
+	case gossip.PartContent:
+		index, needed := p.Part()
+		text += fmt.Sprintf(" %d (%d needed) of %v by %v", index, needed, p.Message.Key, p.Path.AppendIDs(nil))
 	case gossip.SyncContent:
 		return describeSync(p.Control.Sync)
 	case gossip.SumWeightContent:
