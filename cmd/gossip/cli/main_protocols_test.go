@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/plugin/protocol/gossipsub"
+	"gossip/internal/test/partstest"
 	"gossip/protocol"
 )
 
@@ -38,6 +39,10 @@ func labProtocols() []protocol.Protocol {
 	}
 	if names := os.Getenv("LAB_NAMESAKES"); names != "" {
 		return namesakeProtocols(strings.Fields(names))
+	}
+
+	if os.Getenv("LAB_PARTS") != "" {
+		return []protocol.Protocol{partstest.Coded, partstest.Dandelion}
 	}
 
 	copied := gossipsub.Protocol

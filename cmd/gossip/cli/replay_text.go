@@ -256,6 +256,9 @@ func packetText(r *trace.ParsedRecord) string {
 			return messageText(r) + " (repair)"
 		}
 		return messageText(r)
+	case gossip.PartContent:
+		kindAndBody := strings.TrimSpace(r.Packet.String() + " " + text.Printable(r.Body))
+		return fmt.Sprintf("part %d (%d needed) of %s (%s)", r.Part, r.Needed, messageText(r), kindAndBody)
 	case gossip.SumWeightContent:
 		return fmt.Sprintf("sum %g with weight %g", r.Sum, r.Weight)
 	case gossip.ValueContent:

@@ -35,6 +35,9 @@ type ParsedRecord struct {
 	Hop     int             `json:"hop"`     // the hop count of this copy when it arrives
 	Path    []gossip.NodeID `json:"path"`    // the path of a delivery or an arrival, which ends at Node
 
+	Part   int `json:"part"`   // the index of the part that a packet carries
+	Needed int `json:"needed"` // how many parts rebuild the message; 0 if the packet carries no part
+
 	Messages []int   `json:"messages"` // the numbers of the messages that a control packet lists
 	Body     string  `json:"body"`     // the beginning of the packet's body; see wire.AppendBody
 	Sum      float64 `json:"sum"`      // see gossip.SumWeight
@@ -213,6 +216,9 @@ func (r *Reader) parse(line []byte) error {
 	if err := r.checkRecord(); err != nil {
 		return err
 	}
+	if err := r.checkPart(); err != nil {
+		return err
+	}
 
 	r.at = r.record.At
 	if r.header.Judged != nil {
@@ -242,10 +248,14 @@ func (r *Reader) resolveKinds(eventName, packetName string) error {
 	case !r.record.Kind.hasPacket():
 		return nil
 	case r.header.Module != "":
-		return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
-			packetName, r.header.Module)
+		return r.otherModuleError(packetName)
 	}
 	return fmt.Errorf("unknown packet type %.40q", packetName)
+}
+
+func (r *Reader) otherModuleError(packetName string) error {
+	return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
+		packetName, r.header.Module)
 }
 
 // checkRecord checks the node IDs and the time of r.record.
@@ -255,9 +265,12 @@ func (r *Reader) checkRecord() error {
 	for _, peer := range record.Peers {
 		highest = max(highest, peer)
 	}
+	for _, node := range record.Path {
+		highest = max(highest, node)
+	}
 
 	switch {
-	case record.Node < 1 || slices.Contains(record.Peers, 0):
+	case record.Node < 1 || slices.Contains(record.Peers, 0) || slices.Contains(record.Path, 0):
 		return errors.New("a node ID is missing or 0")
 	case int(highest) > r.header.NumNodes:
 		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", highest, r.header.NumNodes)
@@ -265,6 +278,30 @@ func (r *Reader) checkRecord() error {
 		return fmt.Errorf("time goes backward, from %d to %d ns", r.at, record.At)
 	}
 	return nil
+}
+
+// checkPart checks that r.record has a valid part if its kind of packet carries one, and otherwise none.
+func (r *Reader) checkPart() error {
+	record := &r.record
+	if record.Packet == nil {
+		return nil
+	}
+
+	hasPart := record.Needed != 0
+	isNegative := record.Part < 0 || record.Needed < 0
+	isTooLarge := record.Part >= gossip.MaxParts || record.Needed > gossip.MaxParts
+	switch {
+	case isNegative || isTooLarge:
+		return fmt.Errorf("part %d with %d needed: part must be 0 to %d, and needed 1 to %d",
+			record.Part, record.Needed, gossip.MaxParts-1, gossip.MaxParts)
+	case hasPart == record.Packet.CarriesPart():
+		return nil
+	case r.header.Module != "": // this program has another kind of the same name
+		return r.otherModuleError(record.Packet.Name)
+	case hasPart:
+		return fmt.Errorf("a packet of type %s cannot have a part", record.Packet)
+	}
+	return fmt.Errorf("a packet of type %s needs the fields part and needed", record.Packet)
 }
 
 // checkEnd parses the footer. It returns io.EOF if the footer matches the trace and no line follows it.

@@ -26,7 +26,7 @@ const (
 	Sent                                 // Node put Packet on the link to Peer
 	Lost                                 // Packet from Node to Peer got lost
 	Received                             // Packet from Peer arrived at Node
-	Delivered                            // Packet was the first copy at Node, from Peer (0: a client)
+	Delivered                            // Node got the message of Packet, or its last part, from Peer (0: a client)
 	TimerFired                           // a timer of Node fired
 	LinkWentUp                           // Node learned that the link to Peer is up
 	LinkWentDown                         // Node learned that the link to Peer is down
