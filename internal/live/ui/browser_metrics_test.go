@@ -12,8 +12,22 @@ import (
 	"gossip/internal/web/form"
 )
 
-// showTheSimulatorsMetrics compares the figures of the page at the end of a run with those of simulate.
 func showTheSimulatorsMetrics(p tab) {
+	compareMetrics(p,
+		"topology=line&num-nodes=5&protocol=dedup&fault=crash 3 at 0s",
+		"topology=line&num-nodes=5&protocol=dedup&fault=crash 4..5 at 1s",
+		"topology=line&num-nodes=5&protocol=dedup&fault=pause 3 at 0s&fault=crash 3..5 at 1s",
+		"topology=random 3&num-nodes=20&protocol=flood&fault=crash 2..9 at 30ms for 1s",
+		"topology=random 3&num-nodes=20&protocol=rumor&fault=partition 1..10 at 0s",
+		"topology=full&num-nodes=20&protocol=flood&until=25ms",
+		"topology=random 3&num-nodes=20&protocol=dedup&fault=drop 30%25&fault=crash 2..5 at 1s",
+		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&signed=true",
+		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&subscribers=0.8",
+	)
+}
+
+// compareMetrics compares the figures of the page at the end of each run with those of simulate.
+func compareMetrics(p tab, queries ...string) {
 	const figures = `(async (query) => {
 		const [{ Recording }, { Spread }] = [await import('./run/recording.js'), await import('./stage/spread.js')];
 		const data = await (await fetch('/run', { method: 'POST', body: new URLSearchParams(query) })).json();
@@ -24,17 +38,7 @@ func showTheSimulatorsMetrics(p tab) {
 		return Object.fromEntries(Object.entries(all).filter(([, value]) => !Number.isNaN(value)));
 	})`
 	p.open("num-nodes=4")
-	for _, query := range []string{
-		"topology=line&num-nodes=5&protocol=dedup&fault=crash 3 at 0s",
-		"topology=line&num-nodes=5&protocol=dedup&fault=crash 4..5 at 1s",
-		"topology=line&num-nodes=5&protocol=dedup&fault=pause 3 at 0s&fault=crash 3..5 at 1s",
-		"topology=random 3&num-nodes=20&protocol=flood&fault=crash 2..9 at 30ms for 1s",
-		"topology=random 3&num-nodes=20&protocol=rumor&fault=partition 1..10 at 0s",
-		"topology=full&num-nodes=20&protocol=flood&until=25ms",
-		"topology=random 3&num-nodes=20&protocol=dedup&fault=drop 30%25&fault=crash 2..5 at 1s",
-		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&signed=true",
-		"topology=random 4&num-nodes=20&protocol=dedup&fault=corrupt 2 nodes&subscribers=0.8",
-	} {
+	for _, query := range queries {
 		query += "&seed=3"
 		results, err := report.Run(p.Context(), designOf(p, query), nil)
 		require.NoError(p, err)

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/web/recording"
 )
 
@@ -17,13 +18,18 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
 
+	hasParts := sendsParts(r.Protocol)
+	if hasParts {
+		r.AddNotes("real nodes report only the part that completes a message, which is shown as its first copy")
+	}
+
 	var copies []arrivedCopy
 	for i, m := range messages {
 		accepted := (m.AcceptedNS - startNS) / 1000 // in µs; negative if the message is older than the recording
 		origin := slices.Index(r.IDs, m.Origin)
 		r.Messages = append(r.Messages, recording.Message{Text: m.Text, Origin: origin, At: accepted})
 		addChangedTexts(r, m, i, accepted)
-		for _, c := range copiesOf(m, latency) {
+		for _, c := range copiesOf(m, latency, hasParts) {
 			c.message = i
 			c.start = max(c.start+accepted, 0)
 			c.end = max(c.end+accepted, 0)
@@ -48,11 +54,30 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	for _, c := range copies {
 		from, to := index(c.path.Before()), index(c.path.Last())
 		if to >= 0 && c.kind == recording.FirstCopy {
+			if hasParts {
+				r.Deliveries.SetRouteOfNext(routeOf(c.path, index))
+			}
 			hop := c.path.Len() - 1
 			r.Deliveries.Add(to, from, c.end, hop, c.message)
 		}
 		r.End = max(r.End, c.end)
 	}
+}
+
+// sendsParts reports whether the protocol of this name has a kind of packet with a part.
+func sendsParts(name string) bool {
+	protocol, _ := catalog.LookupProtocol(name) // an unknown protocol has no kinds
+	return slices.ContainsFunc(protocol.Packets, (*gossip.PacketKind).CarriesPart)
+}
+
+// routeOf converts a path. It leaves out the nodes that have been removed, whose index is -1.
+func routeOf(path *gossip.Path, index func(gossip.NodeID) int) (route recording.Route) {
+	for _, id := range path.AppendIDs(nil) {
+		if i := index(id); i >= 0 {
+			route.Path = append(route.Path, i)
+		}
+	}
+	return route
 }
 
 // arrivedCopy is a copy of a message that arrived at the last node of its path.
@@ -68,7 +93,9 @@ func byEnd(a, b arrivedCopy) int { return cmp.Compare(a.end, b.end) }
 // copiesOf lists all copies of a message, with times that count from its acceptance. Nodes do not report when they
 // send, so the start of each copy is an estimate: the copy leaves its sender when the message is delivered there. If
 // the hop would then take longer than the latency of the links can explain, the copy leaves later.
-func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
+//
+// With hasParts, a node on a path may have forwarded a part before it had the message, or without ever getting it.
+func copiesOf(m observe.Traced, latency time.Duration, hasParts bool) (copies []arrivedCopy) {
 	const forwardingTime = 10 * time.Millisecond // how long a node may need to forward a message
 	longestHop := (latency + forwardingTime).Microseconds()
 
@@ -101,9 +128,12 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 		var sentAt int64 // when the copy left the previous node of the path
 		for hop, node := range path[:hops] {
 			at, known := deliveredAt[node]
-			if !known {
-				// The node has exited since, so its delivery is unknown. Assume that all hops took equally long.
-				at = max(sentAt, c.end*int64(hop)/int64(hops))
+			estimate := max(sentAt, c.end*int64(hop)/int64(hops)) // as if all hops took equally long
+			switch {
+			case hasParts && (!known || at > c.end):
+				at = estimate
+			case !known: // the node has exited since
+				at = estimate
 				deliveredAt[node] = at
 				copies = append(copies, arrivedCopy{
 					path:  gossip.NewPath(path[:hop+1]),

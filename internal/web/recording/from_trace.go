@@ -191,19 +191,20 @@ func (r *traceRecorder) add(record *trace.ParsedRecord) {
 
 	switch record.Kind {
 	case trace.Sent, trace.Doubled:
-		r.send(packetKey{from: node, to: peer, message: message, kind: record.Packet}, at)
+		r.send(keyOf(record, node, peer, message), at)
 	case trace.Received:
-		r.receive(packetKey{from: peer, to: node, message: message, kind: record.Packet}, at, record)
+		r.receive(keyOf(record, peer, node, message), at, record)
 	case trace.Lost:
-		r.lose(packetKey{from: node, to: peer, message: message, kind: record.Packet}, at)
+		r.lose(keyOf(record, node, peer, message), at)
 	case trace.Delivered:
-		r.deliver(node, peer, message)
+		r.deliver(node, message, record)
 		r.Deliveries.Add(node, peer, at, record.Hop, message)
 	case trace.KeyChanged:
 		r.addKeyChange(record, node, peer, at)
 	case trace.Crashed, trace.Restarted:
 		delete(r.held, node)
 		delete(r.delivered, node)
+		r.dropCollected(node)
 		r.Changes.Add(node, noPeer, at, record.Kind == trace.Restarted)
 	case trace.Absent:
 		r.Newcomers = append(r.Newcomers, node)

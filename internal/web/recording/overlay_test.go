@@ -86,8 +86,8 @@ func TestAGraftRepairsTheTree(t *testing.T) {
 	require.Len(t, p.News, 1)
 	require.Len(t, p.Requested, 1)
 	announcement, reply := p.News[0], p.Requested[0]
-	assert.Equal(t, packetType{"IHAVE", "announcement"}, p.Types[p.Type[announcement]])
-	assert.Equal(t, packetType{"GRAFT", "request"}, p.Types[p.Type[reply-1]])
+	assert.Equal(t, packetType{Verb: "IHAVE", Role: "announcement"}, p.Types[p.Type[announcement]])
+	assert.Equal(t, packetType{Verb: "GRAFT", Role: "request"}, p.Types[p.Type[reply-1]])
 	assert.Equal(t, []int{3, 2, 3, 2}, []int{p.From[announcement], p.To[announcement], p.From[reply], p.To[reply]})
 	assert.Equal(t, FirstCopy, p.Kind[reply])
 }
@@ -109,7 +109,7 @@ func TestMessagesFollowTheMeshAndAnnouncementsAvoidIt(t *testing.T) {
 	assert.LessOrEqual(t, slices.Max(degrees), 12, "d_high")
 	p, mesh := r.Packets, eagerAt(t, r, r.End)
 	require.Equal(t, eagerAt(t, r, 0), mesh, "it has settled")
-	require.Equal(t, []packetType{{"IHAVE", "announcement"}}, p.Types)
+	require.Equal(t, []packetType{{Verb: "IHAVE", Role: "announcement"}}, p.Types)
 	for i, kind := range p.Kind {
 		assert.Equal(t, kind != Control, mesh[[2]int{p.From[i], p.To[i]}], "packet %d", i)
 	}

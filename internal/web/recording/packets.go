@@ -7,7 +7,8 @@ import (
 	"gossip/protocol"
 )
 
-// PacketKind says what a packet meant to its receiver.
+// PacketKind says what a packet meant to its receiver. A part is a FirstCopy if it is among those that rebuilt its
+// message, and Ignored if it is another one that arrived while the receiver lacked the message.
 type PacketKind int
 
 const (
@@ -31,9 +32,12 @@ type Packets struct {
 	// The following lists are set only in the recording of a simulation.
 
 	// Type has, for each packet, an index in Types, or -1 if the packet is a copy of a message. The list ends at the
-	// last control packet, so it can be shorter than the lists above.
+	// last packet that has a type, so it can be shorter than the lists above.
 	Type  []int        `json:"type,omitempty"`
 	Types []packetType `json:"types,omitempty"`
+
+	// Part has, for each packet, the index of its part, or -1. The list ends at the last part.
+	Part []int `json:"part,omitempty"`
 
 	// News has the indexes of the packets that announced a message that their receiver lacked.
 	News []int `json:"news,omitempty"`
@@ -43,10 +47,12 @@ type Packets struct {
 	UrgentMessages []int `json:"urgent_messages,omitempty"`
 }
 
-// packetType describes control packets.
+// packetType describes control packets or parts.
 type packetType struct {
 	Verb string `json:"verb"`
-	Role string `json:"role"` // announcement, digest, request, feedback or other
+	Role string `json:"role"` // announcement, digest, request, feedback, other or part
+
+	Needed int `json:"needed,omitempty"` // how many such parts rebuild a message
 }
 
 // Add appends a packet, and returns its index.
@@ -62,12 +68,15 @@ func (p *Packets) Add(from, to int, start, end int64, kind PacketKind, message i
 
 // setType sets the type of control packet i, which is the last packet.
 func (p *Packets) setType(i int, kind *gossip.PacketKind) {
-	described := packetType{Verb: kind.Label(), Role: roleOf(kind)}
+	p.addType(i, packetType{Verb: kind.Label(), Role: roleOf(kind)})
+}
+
+func (p *Packets) addType(i int, described packetType) {
 	if !slices.Contains(p.Types, described) {
 		p.Types = append(p.Types, described)
 	}
 
-	for len(p.Type) < i { // fill in the copies of messages since the previous control packet
+	for len(p.Type) < i { // fill in the copies of messages since the previous packet with a type
 		p.Type = append(p.Type, -1)
 	}
 	p.Type = append(p.Type, slices.Index(p.Types, described))

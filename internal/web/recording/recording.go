@@ -72,6 +72,24 @@ type Deliveries struct {
 	At      []int64 `json:"at"`
 	Hop     []int   `json:"hop"` // the hop count, or UnknownHop
 	Message []int   `json:"message"`
+
+	// Routes has, by index, the deliveries whose path does not follow from From, because a node can forward a part
+	// without having its message.
+	Routes map[int]Route `json:"routes,omitempty"`
+}
+
+// Route says how a message that was rebuilt from parts reached a node.
+type Route struct {
+	Path  []int `json:"path"`            // the nodes that the last part has visited, from the origin on
+	Parts int   `json:"parts,omitempty"` // how many parts rebuilt the message; 0 if that is unknown
+}
+
+// SetRouteOfNext sets the route of the entry that is added next.
+func (d *Deliveries) SetRouteOfNext(route Route) {
+	if d.Routes == nil {
+		d.Routes = make(map[int]Route)
+	}
+	d.Routes[len(d.Node)] = route
 }
 
 // Add appends one entry.

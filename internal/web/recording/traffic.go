@@ -21,7 +21,8 @@ type traffic struct {
 	// own, so the page shows it in flight for this long.
 	lastLatency int64
 
-	delivered map[int]map[int]bool // the messages that each node has got since its last start
+	delivered map[int]map[int]bool        // the messages that each node has got since its last start
+	collected map[collector][]arrivedPart // the parts of the messages that nodes lack, in the order of their arrival
 
 	// requested has the copies of messages that were requested but not sent yet. The kind in its keys is nil.
 	requested map[packetKey]bool
@@ -31,6 +32,13 @@ type traffic struct {
 type packetKey struct {
 	from, to, message int
 	kind              *gossip.PacketKind
+	part              partName
+}
+
+// keyOf returns the key of the packet in a record.
+func keyOf(record *trace.ParsedRecord, from, to, message int) packetKey {
+	part := partName{index: record.Part, needed: record.Needed}
+	return packetKey{from: from, to: to, message: message, kind: record.Packet, part: part}
 }
 
 func newTraffic(h trace.Header) traffic {
@@ -40,6 +48,7 @@ func newTraffic(h trace.Header) traffic {
 		lastArrived: -1,
 		lastLatency: initialLatency,
 		delivered:   make(map[int]map[int]bool),
+		collected:   make(map[collector][]arrivedPart),
 		requested:   make(map[packetKey]bool),
 	}
 }
@@ -57,9 +66,14 @@ func (r *traceRecorder) send(key packetKey, at int64) {
 
 	reply := packetKey{from: key.from, to: key.to, message: key.message}
 	if r.requested[reply] {
-		delete(r.requested, reply)
 		r.Packets.Requested = append(r.Packets.Requested, i)
 	}
+
+	if key.kind.CarriesPart() { // the request stays open, because its reply may have more parts
+		r.Packets.setPart(i, key.kind, key.part)
+		return
+	}
+	delete(r.requested, reply)
 }
 
 // receive records the arrival of a packet, and what the packet means to its receiver.
@@ -79,6 +93,9 @@ func (r *traceRecorder) receive(key packetKey, at int64, record *trace.ParsedRec
 		r.Packets.Kind[i] = Rejected
 	case key.kind.Payload() && receiverLacks(record.Message):
 		r.Packets.Kind[i] = Ignored // if a delivery follows, deliver changes this to FirstCopy
+		if key.kind.CarriesPart() {
+			r.collect(key, i, record)
+		}
 	case key.kind.Announces() && slices.ContainsFunc(record.Messages, receiverLacks):
 		r.Packets.News = append(r.Packets.News, i)
 	case key.kind.Role == protocol.Request:
@@ -108,9 +125,17 @@ func (r *traceRecorder) lose(key packetKey, at int64) {
 	r.Packets.Kind[oldest] = Lost
 }
 
-// deliver notes that a node has a message: from the packet that arrived last or, if peer is noPeer, from a client.
-func (r *traceRecorder) deliver(node, peer, message int) {
-	if peer != noPeer && r.lastArrived >= 0 {
+// deliver notes that a node has a message: from a client, from its parts, or from the packet that arrived last.
+func (r *traceRecorder) deliver(node, message int, record *trace.ParsedRecord) {
+	at := collector{node: node, message: message}
+	isRebuilt := false
+	if !r.isLastArrivalACopyFor(at) {
+		isRebuilt = r.rebuild(at, record)
+	}
+	delete(r.collected, at)
+
+	isFromPeer := record.Peer != 0
+	if isFromPeer && !isRebuilt && r.lastArrived >= 0 {
 		r.Packets.Kind[r.lastArrived] = FirstCopy
 	}
 

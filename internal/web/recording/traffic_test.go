@@ -9,11 +9,11 @@ import (
 
 func TestOnlyAHolderReceivesADuplicate(t *testing.T) {
 	for query, want := range map[string]packetType{
-		"protocol=antientropy":                    {"SYNC", "digest"},
-		"protocol=antientropy&param=digest=bloom": {"BLOOM", "digest"},
-		"protocol=bimodal&loss=0.3":               {"SOLICIT", "request"},
-		"protocol=inv":                            {"GETDATA", "request"},
-		"protocol=rumor&synchronous=true":         {"feedback", "feedback"},
+		"protocol=antientropy":                    {Verb: "SYNC", Role: "digest"},
+		"protocol=antientropy&param=digest=bloom": {Verb: "BLOOM", Role: "digest"},
+		"protocol=bimodal&loss=0.3":               {Verb: "SOLICIT", Role: "request"},
+		"protocol=inv":                            {Verb: "GETDATA", Role: "request"},
+		"protocol=rumor&synchronous=true":         {Verb: "feedback", Role: "feedback"},
 		"protocol=serf":                           {},
 		"protocol=dedup&subscribers=0.7":          {},
 	} {

@@ -3,11 +3,12 @@
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { eagerPeersOf } from '../run/eager.js';
-import { kinds } from '../run/recording.js';
+import { neededOf } from '../run/parts.js';
+import { kinds, refusals } from '../run/recording.js';
 import { repairsOf } from '../run/repairs.js';
 import { byzantineLegend } from './byzantine.js';
 import { hasTree } from './links.js';
-import { looks, refusals } from './looks.js';
+import { looks } from './looks.js';
 
 /** @typedef {import('./links.js').Recording} Recording */
 /** @typedef {import('../stage/legend.js').Entry} Entry */
@@ -29,20 +30,31 @@ export function packetLegend(recordings, theme) {
 /**
  * @param {Recording[]} recordings
  * @param {string} theme
- * @returns {Entry[]} for the packets that carry a message, and for lost ones
+ * @returns {Entry[]} for the packets that carry a message or a part, and for lost ones
  */
 function copyEntries(recordings, theme) {
   const ink = inks[theme];
   const hasHues = recordings.some(({ messages }) => messages.length > 1);
-  /** @type {[number, import('./looks.js').Look, string][]} */
+  const verbs = new Set(recordings.flatMap(({ packets }) => packets.types ?? [])
+    .filter(({ needed }) => needed).map(({ verb }) => verb));
+  /** @type {(kind: number, isPart: boolean) => boolean} */
+  const occurs = (kind, isPart) => recordings.some(({ packets }) =>
+    packets.kind.some((each, i) => each === kind && Boolean(neededOf(packets, i)) === isPart));
+  const hasCopy = (/** @type {number} */ kind) => occurs(kind, false);
+  const hasPart = (/** @type {number} */ kind) => verbs.size > 0 && occurs(kind, true);
+  /** @type {[boolean, import('./looks.js').Look, string][]} */
   const all = [
-    [kinds.first, looks.first, 'first copy'],
-    [kinds.duplicate, looks.duplicate, 'duplicate'],
-    [refusals.rejected, looks.rejected, 'copy with an invalid signature'],
-    [refusals.ignored, looks.ignored, 'ignored copy'],
-    [kinds.lost, looks.lost, 'lost packet'],
+    [hasCopy(kinds.first), looks.first, 'first copy'],
+    [hasCopy(kinds.duplicate), looks.duplicate, 'duplicate'],
+    [hasCopy(refusals.rejected), looks.rejected, 'copy with an invalid signature'],
+    [hasCopy(refusals.ignored), looks.ignored, 'ignored copy'],
+    [verbs.size > 0, looks.part, `part (${[...verbs].sort().join(', ')})`],
+    [hasPart(refusals.ignored), looks.unusedPart, 'unused part'],
+    [hasPart(kinds.duplicate), looks.duplicatePart, 'duplicate part'],
+    [hasPart(refusals.rejected), looks.rejected, 'forged part'],
+    [hasCopy(kinds.lost) || hasPart(kinds.lost), looks.lost, 'lost packet'],
   ];
-  const entries = all.filter(([kind]) => recordings.some(({ packets }) => packets.kind.includes(kind)))
+  const entries = all.filter(([isUsed]) => isUsed)
     .map(([, look, label]) => ({ shape: look.shape, color: ink[hasHues && look.isCopy ? 'first' : look.ink], label }));
   if (recordings.some(({ packets }) => packets.urgent_messages)) {
     entries.push({ shape: 'ring', color: ink.first, label: 'urgent message' });

@@ -2,10 +2,10 @@
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { eagerPeersOf } from '../run/eager.js';
-import { kinds, range } from '../run/recording.js';
+import { kinds, range, refusals } from '../run/recording.js';
 import { repairsOf } from '../run/repairs.js';
 import { bendOf } from './bends.js';
-import { lookOf, looks, refusals, traceShape } from './looks.js';
+import { lookOf, looks, traceShape } from './looks.js';
 import { cross, disc, fill, stroke } from './nodes.js';
 
 /** @typedef {import('./looks.js').Context} Context */

@@ -13,6 +13,8 @@ const maxWaitForStops = 3; // how many times as long as the spread a run plays, 
 
 // What packets meant to their receivers. Control packets carry no message.
 export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
+// Further kinds, for copies and parts that were neither the first nor a duplicate.
+export const refusals = { rejected: 4, ignored: 5 };
 
 export class Recording {
   start = 0; // of the playback
@@ -61,7 +63,7 @@ export class Recording {
     this.landings = Float64Array.from(end).sort();
     this.audience = new Audience(this);
     this.#sortDeliveries();
-    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0,
+    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0, this.#lastUnusedPart(),
       data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
     this.spreadEnd = this.end; // after it, only the membership has something to show
@@ -94,6 +96,13 @@ export class Recording {
       this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
     }
     sharePace([this]);
+  }
+
+  /** @returns {number} when the last unused part arrives, so that a run shows the nodes that never get enough */
+  #lastUnusedPart() {
+    const { part = [], kind, end } = this.packets;
+    const isUnused = (/** @type {number} */ i) => part[i] >= 0 && kind[i] === refusals.ignored;
+    return range(0, part.length).filter(isUnused).reduce((latest, i) => Math.max(latest, end[i]), 0);
   }
 
   #sortDeliveries() {
@@ -163,11 +172,15 @@ export class Recording {
     return this.byNode.get(node)?.findLast(fits) ?? -1;
   }
 
-  // path lists the nodes over which the message came, from its origin to the node.
+  // path lists the nodes over which the message or its last part came, from its origin to the node.
   path(node, t, message) {
     const nodes = [];
     let i = this.deliveryOf(node, message, t);
     while (i >= 0 && nodes.length < this.n) {
+      const route = this.deliveries.routes?.[i];
+      if (route) {
+        return [...route.path, ...nodes];
+      }
       nodes.unshift(this.deliveries.node[i]);
       i = this.deliveryOf(this.deliveries.from[i], message, this.deliveries.at[i]);
     }

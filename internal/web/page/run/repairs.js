@@ -27,11 +27,15 @@ const found = new WeakMap();
 export function repairsOf(recording) {
   if (!found.has(recording)) {
     const { overlay, audience, deliveries, packets, packets: { requested = [], kind, to, end, message } } = recording;
+    /** @type {(i: number) => number} */
+    const deliveryBy = (i) => recording.byNode.get(to[i])
+      .find((each) => deliveries.message[each] === message[i] && deliveries.at[each] >= end[i]);
     const firsts = kind.length > maxPackets ? [] : requested.filter((i) => kind[i] === kinds.first);
-    const isUsual = !overlay && firsts.length === deliveries.from.filter((from) => from >= 0).length;
+    const count = new Set(firsts.map(deliveryBy)).size; // several parts lead to one delivery
+    const isUsual = !overlay && count === deliveries.from.filter((from) => from >= 0).length;
     const copies = firsts.filter((i) => audience.counts(to[i]));
     found.set(recording, {
-      deliveries: new Set(isUsual ? [] : copies.map((i) => recording.deliveryOf(to[i], message[i], end[i]))),
+      deliveries: new Set(isUsual ? [] : copies.map(deliveryBy)),
       packets: copies.length > 0 && copies.length <= maxRepairs ? withCauses(copies, packets) : [],
     });
   }

@@ -2,9 +2,9 @@
 // What nodes send to each other, in one form for the sequence diagram and for the events of a node: the packets of
 // the protocol, acknowledgements, probes, and news about members.
 import { shorten } from '../base/words.js';
-import { refusals } from '../picture/looks.js';
 import { isTold } from '../picture/probes.js';
-import { kinds } from '../run/recording.js';
+import { neededOf } from '../run/parts.js';
+import { kinds, refusals } from '../run/recording.js';
 
 /**
  * @typedef {import('../run/judged.js').JudgedRecording & {packets: import('../picture/looks.js').Packets}} Recording
@@ -67,7 +67,8 @@ function packetArrows(recording, node, path) {
   for (let i = 0; i < kind.length && arrows.length < maxArrows; i++) {
     if (node < 0 || from[i] === node || to[i] === node || kind[i] === kinds.first && senders.get(to[i]) === from[i]) {
       const loss = kind[i] === kinds.lost ? lossText(causes.get(i)) : undefined;
-      arrows.push({ ...describePacket(recording, i), from: from[i], to: to[i], start: recording.sentAt[i],
+      const describe = neededOf(recording.packets, i) ? describePart : describePacket;
+      arrows.push({ ...describe(recording, i), from: from[i], to: to[i], start: recording.sentAt[i],
         end: recording.packets.end[i], loss, isFirstCopy: kind[i] === kinds.first });
     }
   }
@@ -102,6 +103,24 @@ function describePacket({ messages, judged, packets: { kind, message, type, type
   }[kind[i]] ?? ['first', ''];
   const label = name && remark ? `${name} (${remark})` : name || remark || (judged ? 'value' : 'message');
   return { label, ink, noun, arriving: (peers) => `receives ${noun} from ${peers} (${remark || 'first copy'})` };
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} i a packet with a part
+ * @returns {Pick<Arrow, 'label' | 'ink' | 'noun' | 'arriving'>}
+ */
+function describePart({ messages, packets: { kind, message, part, type, types } }, i) {
+  const { verb, needed } = types[type[i]];
+  const own = messages.length > 1 ? shorten(messages[message[i]]?.text ?? '', maxName) : '';
+  const [ink, remark] = {
+    [kinds.duplicate]: ['duplicate', 'duplicate'], [refusals.rejected]: ['corrupt', 'forged'],
+    [refusals.ignored]: ['control', 'unused'],
+  }[kind[i]] ?? ['first', ''];
+  const suffix = remark && ` (${remark})`;
+  const noun = `part ${part[i]} (${needed} needed) of ${own || 'the message'} in ${verb}`;
+  return { label: `${verb} ${part[i]}${own && ` of ${own}`}${suffix}`, ink, noun,
+    arriving: (peers) => `receives ${noun} from ${peers}${suffix}` };
 }
 
 /**

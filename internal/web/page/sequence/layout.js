@@ -40,7 +40,8 @@ export function layOut(recording, selected, maxLanes) {
   const hasLane = new Set(lanes);
   const arrows = all.filter(({ from, to }) => hasLane.has(from) && hasLane.has(to));
   const notes = [...notesOf(recording, lanes, focus), ...otherDeliveries(recording, lanes, arrows)]
-    .filter((note) => focus < 0 || note.node === focus || !recording.showsDetection || note.isDelivery);
+    .filter((note) => focus < 0 || note.node === focus || !recording.showsDetection || note.isDelivery ||
+      note.isRebuilt);
   const bands = bandsOf(recording).filter(({ nodes }) => nodes?.some((node) => hasLane.has(node)) ?? true);
   const about = [
     focus < 0 ? 'All nodes.' : `The packets of node ${recording.ids[focus]}${path.length > 1 ? ' and its path' : ''}.`,
@@ -89,10 +90,10 @@ function lanesAround(recording, focus, path, arrows) {
  * @param {Arrow[]} arrows
  * @returns {Note[]} for the first copies that have no arrow, in a run with one message
  */
-function otherDeliveries({ byNode, deliveries: { from, at }, ids, messages }, lanes, arrows) {
+function otherDeliveries({ byNode, deliveries: { from, at, routes }, ids, messages }, lanes, arrows) {
   const shown = new Set(arrows.filter(({ isFirstCopy }) => isFirstCopy).map(({ to, end }) => `${to} ${end}`));
   return lanes.flatMap((node) => (messages.length === 1 && byNode.get(node) || [])
-    .filter((i) => from[i] >= 0 && !shown.has(`${node} ${at[i]}`))
+    .filter((i) => from[i] >= 0 && !routes?.[i]?.parts && !shown.has(`${node} ${at[i]}`))
     .map((i) => ({ node, at: at[i], text: `gets it from ${ids[from[i]]}`, ink: 'first', isDelivery: true })));
 }
 

@@ -1,5 +1,6 @@
 // @ts-check
 // What happens at nodes, beside sending and receiving: their decisions, and the faults that affect them.
+import { amount } from '../base/words.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { faultSpans } from '../run/milestones.js';
 
@@ -11,7 +12,8 @@ import { faultSpans } from '../run/milestones.js';
  * @property {number} at
  * @property {string} text a phrase whose subject is the node
  * @property {string} ink a color of paint.js
- * @property {boolean} [isDelivery]
+ * @property {boolean} [isDelivery] from no packet of the diagram
+ * @property {boolean} [isRebuilt] it is a delivery that follows the arrivals of parts
  */
 
 /**
@@ -35,6 +37,7 @@ export function notesOf(recording, nodes, selected) {
   const stops = states?.changes.filter((change) => change.stops && change.node !== selected) ?? [];
   return [
     ...nodes.flatMap((node) => deliveryNotes(recording, node)),
+    ...nodes.flatMap((node) => rebuildNotes(recording, node)),
     ...stops.map(({ node, at }) => ({ node, at, text: 'stops spreading', ink: 'control' })),
     ...detectorNotes(recording),
     ...selected < 0 ? [] : stateNotes(recording, selected),
@@ -52,6 +55,19 @@ function deliveryNotes({ byNode, deliveries: { from, at, message }, messages, ju
     const name = judged || key || messages.length > 1 ? text : 'the message';
     const source = origin === node && !judged?.sources[i].unknown ? 'a client' : 'an unknown sender';
     return { node, at: at[i], text: `gets ${name} from ${source}`, ink: 'first', isDelivery: true };
+  });
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} node
+ * @returns {Note[]} for the messages that it rebuilds from parts
+ */
+function rebuildNotes({ byNode, deliveries: { routes, at, message }, messages }, node) {
+  return (byNode.get(node) ?? []).filter((i) => routes?.[i]?.parts).map((i) => {
+    const name = messages.length > 1 ? messages[message[i]].text : 'the message';
+    const text = `rebuilds ${name} from ${amount(routes[i].parts, 'part')}`;
+    return { node, at: at[i], text, ink: 'first', isRebuilt: true };
   });
 }
 

@@ -121,7 +121,8 @@ function paintLanes(c, sheet) {
   for (const node of messages.length === 1 ? layout.lanes : []) {
     for (const i of (byNode.get(node) ?? []).filter((each) => future > 0 || deliveries.at[each] <= now)) {
       const at = deliveries.at[i];
-      const arrival = layout.arrows.find(({ to, end, isFirstCopy }) => isFirstCopy && to === node && end === at) ??
+      const arrival = layout.notes.find((note) => note.isRebuilt && note.node === node && note.at === at) ??
+        layout.arrows.find(({ to, end, isFirstCopy }) => isFirstCopy && to === node && end === at) ??
         layout.notes.find((note) => note.isDelivery && note.node === node && note.at === at);
       const [begin, end] = [y(arrival?.last ?? rowAt(layout, at)), y(lostAt[i] < Infinity ? rowAt(layout, lostAt[i])
         : Infinity)];

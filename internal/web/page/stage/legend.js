@@ -40,6 +40,8 @@ const shapes = {
   cross: '<path d="M-4 -4L4 4M4 -4L-4 4" stroke-width="2"/>',
   square: '<path d="M-5.5 -5.5h11v11h-11z"/>',
   diamond: '<path d="M0 -6.5L6.5 0L0 6.5L-6.5 0z"/>',
+  'solid-diamond': '<path d="M0 -4.5L4.5 0L0 4.5L-4.5 0z" fill="currentColor"/>',
+  'small-diamond': '<path d="M0 -2.5L2.5 0L0 2.5L-2.5 0z" fill="currentColor"/>',
   triangle: '<path d="M0 -6L6.5 5.5H-6.5z"/>',
   bars: '<path d="M-2.5 -5V5M2.5 -5V5" stroke-width="2.5"/>',
 };

@@ -16,15 +16,18 @@ import { observedMetrics, observedValue, writeObserved } from './observed.js';
  * @property {(recording: Recording) => unknown} applies whether a run has the metric
  * @property {(side: Side) => string} value at the moment that the side shows
  * @property {boolean} [countsAll] it includes control packets, which real processes do not record
+ * @property {boolean} [countsParts] it includes parts, of which real processes record only the last one
  */
 
 const none = '–';
+const copies = new Intl.NumberFormat('en', { maximumFractionDigits: 2 }).format;
 
 /** @type {Record<string, Row['applies']>} */
 const has = {
   messages: ({ messages }) => messages.length > 0,
   controlPackets: ({ messages, judged, hasKeys, packets }) =>
     messages.length > 0 && !judged && !hasKeys && packets.kind.includes(kinds.control),
+  copies: (recording) => has.controlPackets(recording) || recording.packets.part,
   detector: ({ showsDetection, members, detection, messages }) =>
     showsDetection && !members.only_views && (messages.length === 0 || detection.episodes.length > 0),
   crash: ({ showsDetection, members, crashes }) => showsDetection && !members.only_views && crashes.size > 0,
@@ -43,18 +46,20 @@ const rows = [{
   label: 'Longest path', applies: has.messages, value: longestPath,
   explanation: 'The most hops that a message took from its origin to a node',
 }, {
-  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent), countsAll: true,
+  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent),
+  countsAll: true, countsParts: true,
   explanation: 'All packets that the protocol has sent so far, without those of the membership',
 }, {
-  label: 'Packets per node', applies: has.messages, countsAll: true,
+  label: 'Packets per node', applies: has.messages, countsAll: true, countsParts: true,
   value: ({ now, recording }) => (now.sent / recording.n).toFixed(2),
   explanation: 'The packets sent, divided by the number of nodes',
 }, {
-  label: 'Message copies', applies: has.controlPackets, value: ({ now }) => number(now.copies),
-  explanation: 'The packets that carry a whole message; the others are control packets',
+  label: 'Message copies', applies: has.copies, value: ({ now }) => copies(now.copies), countsParts: true,
+  explanation: 'The packets that carry a message. A part counts as 1/k of a copy if k parts rebuild the message',
 }, {
-  label: 'Duplicates', applies: has.messages, value: ({ now }) => number(now.duplicates),
-  explanation: 'Copies that arrived at a node that already had the message',
+  label: 'Duplicates', applies: has.messages, value: ({ now }) => copies(now.duplicates), countsParts: true,
+  explanation: 'Copies that arrived at a node that already had the message. Each part that does not help to rebuild ' +
+    'the message counts as a fraction of a copy',
 }, {
   label: 'Time to suspect', applies: (recording) => has.crash(recording) && has.suspects(recording),
   value: (side) => delay(side, 'noticed'),
@@ -108,7 +113,8 @@ export class MetricsTable {
       const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
       const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
       const isShown = cells.some(applies);
-      const isUnknown = (/** @type {{side: Side}} */ { side }) => row.countsAll && hasControls && side.data.is_real;
+      const isUnknown = (/** @type {{side: Side}} */ { side: { data } }) =>
+        data.is_real && (row.countsAll && hasControls || row.countsParts && data.deliveries.routes);
       const known = cells.filter((cell) => !isUnknown(cell));
       this.#cells.push(...known.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
       const head = element('th', { scope: 'row', title: row.explanation }, row.label);
@@ -158,7 +164,7 @@ function remarkOn(sides) {
  * @returns {boolean}
  */
 function hasValueAnyway({ row, side: { recording } }) {
-  return row.applies === has.controlPackets ? recording.messages.length > 0
+  return row.applies === has.copies ? recording.messages.length > 0
     : row.applies === has.detector && recording.showsDetection && !recording.members.only_views;
 }
 

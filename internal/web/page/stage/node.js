@@ -3,8 +3,11 @@
 import { amount, number } from '../base/words.js';
 import { peersOf } from '../picture/links.js';
 import { describeLinks } from '../picture/overlay.js';
+import { collectionsOf } from '../run/parts.js';
 
 /** @typedef {import('./side.js').Side} Side */
+
+const maxCollections = 3; // messages whose parts are counted in the text
 
 /**
  * @param {Side} side
@@ -14,7 +17,8 @@ import { describeLinks } from '../picture/overlay.js';
 export function describeNode(side, node) {
   const { recording, t } = side;
   const facts = [describeDelivery(side, node), ...recording.audience.describe(node, t)].join('; ');
-  return [facts, recording.states?.at(node, t)?.text, describeWait(side, node), describeLinks(side, node)]
+  const state = recording.states?.at(node, t)?.text;
+  return [facts, state, describeParts(side, node) || describeWait(side, node), describeLinks(side, node)]
     .filter((line) => line).join('\n');
 }
 
@@ -41,7 +45,26 @@ function describeDelivery(side, node) {
   }
   const path = recording.path(node, t, message).map((index) => side.data.names?.[index] || recording.ids[index]);
   const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
-  return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
+  const time = side.time(deliveries.at[last]);
+  const parts = deliveries.routes?.[last]?.parts;
+  if (parts > 1) {
+    return `rebuilt ${name} from ${parts} parts at ${time}; the last came ${way}`;
+  }
+  return path.length > 1 ? `received ${name} at ${time} ${way}` : `origin of ${name}`;
+}
+
+/**
+ * @param {Side} side
+ * @param {number} node
+ * @returns {string} how many parts it has of the messages that it lacks
+ */
+function describeParts({ recording, t }, node) {
+  const { messages, audience } = recording;
+  const collections = audience.subscribes(node) ? collectionsOf(recording, node, t) : [];
+  return collections.slice(-maxCollections).map(({ message, count, needed }) => {
+    const name = messages.length > 1 ? messages[message].text : 'the message';
+    return `has ${amount(count, 'part')} of ${name} (${needed} needed)`;
+  }).join('\n');
 }
 
 /**

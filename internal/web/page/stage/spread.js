@@ -4,8 +4,8 @@
 // restarted one with what it has received since its restart. In a judged run, the hops and the duplicates of
 // nodes that lose the value still count, as in the judge's report and in the text of gossip replay.
 import { ascending, countUntil } from '../base/search.js';
-import { refusals } from '../picture/looks.js';
-import { kinds, range } from '../run/recording.js';
+import { neededOf } from '../run/parts.js';
+import { kinds, range, refusals } from '../run/recording.js';
 
 const afterAll = Number.MAX_VALUE; // unlike Infinity, it is before the end of an outage that never ends
 
@@ -18,11 +18,11 @@ export class Spread {
     const redundant = [kinds.duplicate, refusals.ignored]; // the simulator counts both
     const duplicates = range(0, packets.kind.length)
       .filter((i) => redundant.includes(packets.kind[i]) && audience.counts(packets.to[i]));
-    this.duplicates = new Intervals(duplicates.map((i) => packets.end[i]),
-      duplicates.map((i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i])));
+    this.duplicates = new Copies(packets, duplicates, packets.end,
+      (i) => judged ? Infinity : recording.nextCrash(packets.to[i], packets.end[i]));
     // A lost packet keeps no other sign of its kind than its message.
     const isCopy = (i) => packets.kind[i] !== kinds.control && packets.message[i] >= 0;
-    this.copiesSentAt = packets.start.filter((_, i) => isCopy(i));
+    this.copiesSent = new Copies(packets, range(0, packets.kind.length).filter(isCopy), packets.start, () => Infinity);
     this.holdersByHop = new Map([...Map.groupBy(counted, (i) => deliveries.hop[i])].map(([hop, list]) =>
       [hop, new Intervals(list.map((i) => deliveries.at[i]), list.map((i) => lostAt[i]))]));
     let highest = 0;
@@ -39,7 +39,7 @@ export class Spread {
     return {
       has, wanted, coverage: wanted > 0 ? has / wanted : 0, hops: this.#lastHop(t),
       sent: countUntil(this.recording.packets.start, t), duplicates: this.duplicates.count(t),
-      copies: countUntil(this.copiesSentAt, t),
+      copies: this.copiesSent.count(t),
     };
   }
 
@@ -68,6 +68,20 @@ export class Spread {
       hop--;
     }
     return hop;
+  }
+}
+
+// Copies counts packets as copies of their messages, so a part is a fraction. Packet i counts from starts[i] until
+// endOf(i).
+class Copies {
+  constructor(packets, list, starts, endOf) {
+    const byNeeded = Map.groupBy(list, (i) => neededOf(packets, i) ?? 1);
+    this.groups = [...byNeeded].map(([needed, group]) =>
+      ({ needed, intervals: new Intervals(group.map((i) => starts[i]), group.map(endOf)) }));
+  }
+
+  count(t) {
+    return this.groups.reduce((sum, { needed, intervals }) => sum + intervals.count(t) / needed, 0);
   }
 }
 
