@@ -28,6 +28,7 @@ func TestLongParts(t *testing.T) {
 	for name, test := range map[string]func(tab){
 		"a node collects parts":             collectParts,
 		"no node gets enough":               getTooFewParts,
+		"rings follow the paths of parts":   arrangeByParts,
 		"a stem and a flood":                followAStem,
 		"the metrics are those of simulate": countParts,
 	} {
@@ -68,6 +69,20 @@ func getTooFewParts(p tab) {
 	assert.Equal(p, "not reached\nhas 1 part of the message (2 needed)", p.text("#node p"))
 }
 
+// Node 2 lacks the message when it forwards the parts, so all three other nodes are branches of the origin.
+func arrangeByParts(p tab) {
+	p.open("num-nodes=4")
+	const withPartsAndAsStar = `(async () => {
+		const { rings } = await import('./picture/rings.js');
+		const routes = { 1: { path: [0, 1, 2] }, 2: { path: [0, 1, 3] }, 3: { path: [0, 1] } };
+		const deliveries = { node: [0, 2, 3, 1], from: [-1, 1, 1, 0], message: [0, 0, 0, 0] };
+		const places = (given) => JSON.stringify(rings({ n: 4, ids: [1, 2, 3, 4], deliveries: given }));
+		return [places({ ...deliveries, routes }), places({ ...deliveries, from: [-1, 0, 0, 0] })];
+	})()`
+	places := value[[]string](p, withPartsAndAsStar)
+	assert.Equal(p, places[1], places[0])
+}
+
 func followAStem(p tab) {
 	p.open("topology=line&num-nodes=4&protocol=stemmed&param=stem=1&latency=10ms&from=1&seed=1&diagram=on")
 	assert.Subset(p, diagramOf(p, "arrows", writeArrow),
@@ -85,7 +100,7 @@ func countParts(p tab) {
 	const network = "topology=random 4&num-nodes=20&"
 	compareMetrics(p,
 		network+"protocol=shards&param=needed=3&param=shards=6",
-		network+"protocol=shards&param=needed=6&param=shards=8&loss=0.3",
+		network+"protocol=shards&param=needed=6&param=shards=8&loss=0.2",
 		network+"protocol=shards&param=decoding=20ms&fault=crash 2..9 at 30ms for 5ms",
 		network+"protocol=shards&fault=corrupt 2 nodes&subscribers=0.8",
 		network+"protocol=stemmed&fault=corrupt 4 nodes&signed=true",

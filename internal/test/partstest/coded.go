@@ -41,7 +41,7 @@ type codedNode struct {
 
 // collection is what a node knows of the parts of one message.
 type collection struct {
-	isSeen [256]bool       // by index
+	isSeen [256]bool       // whether a part has arrived, for each index
 	parts  []protocol.Part // nil once the node has the message
 }
 

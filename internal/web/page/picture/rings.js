@@ -8,9 +8,14 @@
  * @returns {import('./view.js').Places}
  */
 export function rings(recording, chosen = [...recording.ids.keys()]) {
-  const { n, deliveries: { node, from, message } } = recording;
+  const { n, deliveries: { node, from, message, routes } } = recording;
   const first = [...node.keys()].filter((i) => message[i] === 0);
-  const senders = new Map(first.map((i) => [node[i], from[i]])); // in the order of time
+  const senders = new Map(); // in the order of time
+  for (const i of first) {
+    // The sender of a part may get the message later or never, so the branch is that of an earlier node on its path.
+    const holder = routes?.[i]?.path.findLast((each) => each !== node[i] && senders.has(each));
+    senders.set(node[i], holder ?? from[i]);
+  }
   const angles = branchAngles(senders, n);
   const wanted = new Set(chosen);
   // At last come those that never got it.
