@@ -29,6 +29,10 @@
 // the checkout, doc/guides/own-protocol.md is a guide, and protocol/example*_test.go are programs with packets
 // and cycles.
 //
+// Three more things can be added, alone or together. An [Observer] measures the whole simulated network, with any
+// protocol. A [Viewer] is a membership, which chooses the peers of any protocol. Both are passed to cli.Program. With a
+// [Part], a protocol spreads a message in erasure-coded pieces.
+//
 // # Rules
 //
 //   - A protocol is deterministic. It takes the time from Env.Now and random numbers from Env.Rand, starts no
@@ -66,7 +70,7 @@
 //
 //  1. The timers that are due fire.
 //  2. The control packets arrive, and so do their replies.
-//  3. The copies of messages arrive.
+//  3. The copies of messages arrive, and so do parts.
 //  4. The Feedback to these copies arrives.
 //
 // If a copy causes any packet other than Feedback, that packet arrives in the next round, after the timers of that
@@ -74,6 +78,7 @@
 //
 // # Compatibility
 //
-// No exported name will be removed or changed. Structs may gain fields, so name the fields in literals. Env, Oracle and
-// Values may gain methods. The other interfaces will not: new events become further optional interfaces.
+// No exported name will be removed or changed. Structs may gain fields, so name the fields in literals. Env, Oracle,
+// Network, Part and Values may gain methods. The other interfaces will not: new events become further optional
+// interfaces.
 package protocol
