@@ -80,8 +80,8 @@ var metrics = [...]Metric{
 		"fraction of the live nodes that do not have the message at the end of the run: 1 - coverage " +
 			"(s in Demers et al.)"},
 	{"traffic", "updates/node", "copies sent per node", demers, spreading,
-		"copies of a message sent, divided by the number of nodes; includes duplicates and excludes " +
-			"requests (m in Demers et al.). A part of a message counts as a fraction of a copy"},
+		"copies of a message that honest nodes sent, divided by their number; includes duplicates and " +
+			"excludes requests (m in Demers et al.). A part of a message counts as a fraction of a copy"},
 	{"t_avg", "time", "to delivery, on average", demers, spreading,
 		"mean time from publishing a message to its delivery, over the live nodes that received it " +
 			"from a peer"},

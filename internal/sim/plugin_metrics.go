@@ -18,7 +18,7 @@ func pluginMetrics() (all []Metric) {
 				continue
 			}
 
-			summary := "the mean over the live nodes at the end of the run"
+			summary := "the mean over the live honest nodes at the end of the run"
 			if m.Ratio[0] != "" {
 				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
 			}

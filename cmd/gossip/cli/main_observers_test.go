@@ -64,8 +64,11 @@ var halves = protocol.Protocol{
 	Params:  append(halvesCycles.Params(), protocol.Param{Name: "x_y", Default: 0}),
 	Metrics: []protocol.Metric{{Name: "rest", Unit: "kg"}},
 	Prepare: func(v protocol.Values) (protocol.Setup, error) {
-		cycle := halvesCycles.New(v)
-		return protocol.Setup{New: func() protocol.Behavior { return &halvesNode{cycle: cycle, rest: 1} }}, nil
+		cycle, rest := halvesCycles.New(v), 1.0
+		if v.Int("x_y") == 1 {
+			rest = math.NaN()
+		}
+		return protocol.Setup{New: func() protocol.Behavior { return &halvesNode{cycle: cycle, rest: rest} }}, nil
 	},
 }
 

@@ -75,6 +75,12 @@ func (r *Report) allCaveats() []caveat {
 		metrics: []string{"coverage", "residue"},
 		applies: func(p Summary, _ string) bool { return p.dependsOnReconciliation() },
 	}, {
+		text: "METRICS may include late repair by reconciliation",
+		hint: "--until sets a deadline",
+		applies: func(p Summary, metric string) bool {
+			return scenario.MetricNamed(metric).IsObserved() && p.dependsOnReconciliation()
+		},
+	}, {
 		text:    "the times mix runs with a fast origin and runs with a slow one",
 		hint:    "--upload can give the origin one rate, as in 1=10MB",
 		metrics: append(reachedOnlyMetrics(), "t_50", "t_90", "t_99", "t_100"),

@@ -133,6 +133,7 @@ func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
 	// Single rows nearly always include a small value, so their range alone says little.
 	mayBeLog := func(m sim.Metric) bool {
 		isShare := slices.Contains([]string{"coverage", "largest_component", "clustering"}, m.Name)
+		isShare = isShare || (sim.IsUsersMetric(m.Name) && m.Unit == "fraction")
 		return decays(m) || (f.kind == sweepFigure && !isShare)
 	}
 

@@ -109,9 +109,8 @@ func (r *Report) addRunRows(t *text.Table, shown []string) {
 	for _, f := range r.design.TypedFaults() {
 		t.Row("fault", f)
 	}
-	isCounted := func(name string) bool { return !scenario.MetricNamed(name).IsObserved() } // observers see all nodes
-	if counted := countedNodes(r.design); counted != "" && slices.ContainsFunc(shown, isCounted) {
-		t.Row("counted", "only the "+counted)
+	if counted := r.countedRow(shown); counted != "" {
+		t.Row("counted", counted)
 	}
 
 	runs := text.Amount(r.design.Runs, "run")
@@ -123,6 +122,20 @@ func (r *Report) addRunRows(t *text.Table, shown []string) {
 	}
 	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.Scenario.Seed.Value, 10))
 	t.Row("ended", r.endsText())
+}
+
+// countedRow says which nodes the shown metrics count, or returns "" if they leave none out. An observer gets all nodes.
+func (r *Report) countedRow(shown []string) string {
+	isObserved := func(name string) bool { return scenario.MetricNamed(name).IsObserved() }
+	others := slices.DeleteFunc(slices.Clone(shown), isObserved)
+	counted := countedNodes(r.design)
+	switch {
+	case counted == "" || len(others) == 0:
+		return ""
+	case len(others) < len(shown):
+		return "only the " + counted + ", but observers get all nodes"
+	}
+	return "only the " + counted
 }
 
 // followsSweep reports whether a parameter differs between the points because it depends on a swept setting.

@@ -85,6 +85,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 		return whyNotExpected(p, m)
 	case m.IsObserved():
 		return m.Owner() + " has measured NaN or an infinite value, as after a division by 0"
+	case !isReal && sim.IsUsersMetric(m.Name):
+		return m.Owner() + " has measured only NaN, as after a division by 0"
 	case isReal && m.IsSimulatedOnly():
 		return "real processes do not measure this; try gossip simulate"
 	case isReal && isCountOfPackets(m) && hasOutages(p):

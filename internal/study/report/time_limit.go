@@ -7,6 +7,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -37,6 +38,10 @@ func hasFixedLength(p Summary) bool {
 
 // isFinalAtLimit reports whether a metric is a result, although the time limit has ended the run.
 func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
+	if sim.IsUsersMetric(metric) { // only the user knows whether it grows, so a time that the user has chosen is right
+		return p.Setup.Until > 0
+	}
+
 	switch likeMetric(metric) {
 	case "t_50", "t_90", "t_99", "t_100":
 		return has(run, metric)

@@ -9,7 +9,6 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
-	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
 
@@ -113,12 +112,21 @@ func lookupMetric(name string) (sim.Metric, error) {
 	if m, found := sim.LookupMetric(statisticEnding().ReplaceAllString(name, "")); found {
 		hint = statisticHint(m)
 	}
-	for _, o := range catalog.Observers() {
-		if full := o.Name + "_" + name; o.HasMetric(full) {
-			hint = "did you mean " + full + "?"
-		}
+	if full := usersMetricsCalled(name); full != nil {
+		hint = "did you mean " + text.Or(full) + "?"
 	}
 	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
+}
+
+// usersMetricsCalled returns the full names of the metrics that a user has declared with a name, which lacks the prefix.
+func usersMetricsCalled(declared string) (full []string) {
+	for _, m := range sim.Metrics() {
+		_, owner, _ := strings.Cut(m.Owner(), " ") // "swarm" of "protocol swarm"
+		if sim.IsUsersMetric(m.Name) && m.Name == owner+"_"+declared {
+			full = append(full, m.Name)
+		}
+	}
+	return full
 }
 
 // statisticEnding matches the end of a name that is meant as a statistic, such as _max or _99.9.
