@@ -53,7 +53,7 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 	kinds := slices.Concat(info.Packets, membership.Packets)
 	s.guard = &guard{
 		sim:      s,
-		watchdog: blame.Watchdog{ProtocolName: info.Name, MembershipName: membership.Name, Limit: maxCallTime},
+		watchdog: blame.Watchdog{Subject: "protocol " + info.Name, Membership: membership.Name, Limit: maxCallTime},
 		kinds:    kinds,
 		sent:     make([]int, len(kinds)),
 		maxWork:  1e6 + 1000*nodes + workPerMessage*messages,
@@ -85,7 +85,7 @@ type situationalError struct{ error }
 func (e situationalError) Unwrap() error { return e.error }
 
 func (g *guard) errorf(format string, args ...any) *problem.Error {
-	return &problem.Error{Text: "protocol " + g.watchdog.ProtocolName + " " + fmt.Sprintf(format, args...)}
+	return &problem.Error{Text: g.watchdog.Subject + " " + fmt.Sprintf(format, args...)}
 }
 
 // afterStep checks the actions of the node with index i, before they are carried out. It panics with a mistake if it
@@ -138,7 +138,7 @@ func (g *guard) checkAction(i uint32, a *gossip.Action) error {
 	case a.Kind == gossip.Send:
 		return g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
 	case a.Kind == gossip.SetTimer && a.At < longAgo:
-		return pastTimerError("protocol "+g.watchdog.ProtocolName, a.Timer, a.At)
+		return pastTimerError(g.watchdog.Subject, a.Timer, a.At)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -73,13 +74,25 @@ var (
 	idsKind  = &protocol.Kind{Name: "ids", Body: []protocol.NodeID{}}
 	intKind  = &protocol.Kind{Name: "int", Body: 0}
 	textKind = &protocol.Kind{Name: "text", Body: ""}
+	callKind = &protocol.Kind{Name: "call", Body: callingBody{}}
 )
+
+// callingBody calls a function when it is encoded.
+type callingBody struct{ call func() }
+
+func (b callingBody) AppendText(text []byte) ([]byte, error) {
+	b.call()
+	return text, nil
+}
+
+func (*callingBody) UnmarshalText([]byte) error { return nil }
 
 // over returns a run of one message on a line of five nodes, with a protocol over the membership.
 func (v viewer) over(t *testing.T, info gossip.ProtocolInfo, faults ...string) Config {
 	trials.Clear()
 	row, err := declare.AddedMembership(protocol.Protocol{
-		Name: "mine", Periodic: v.isPeriodic, Kinds: []*protocol.Kind{hello.Kind, idsKind, intKind, textKind},
+		Name: "mine", Periodic: v.isPeriodic,
+		Kinds: []*protocol.Kind{hello.Kind, idsKind, intKind, textKind, callKind},
 		Prepare: func(protocol.Values) (protocol.Setup, error) {
 			own := v
 			if v.prepare != nil {
@@ -115,6 +128,11 @@ func protocolNamed(t *testing.T, name string) gossip.ProtocolInfo {
 }
 
 func inEachCycle(cycle func(v *viewer, e protocol.Env)) viewer { return viewer{cycle: cycle} }
+
+// sendsBody is a membership whose nodes send a packet to their views in each cycle.
+func sendsBody(kind *protocol.Kind, body any) viewer {
+	return inEachCycle(func(v *viewer, e protocol.Env) { v.sendToView(e, protocol.Packet{Kind: kind, Body: body}) })
+}
 
 // sendsFirstPeer is a membership whose nodes tell their views of their first peer, and add the nodes that they are told
 // of. The ID travels in a packet of the given kind.
@@ -156,18 +174,12 @@ func TestTheGuardNamesTheMistakesOfAMembership(t *testing.T) {
 		"the ID 0, which no node has": withID(func(*viewer, protocol.Env) protocol.NodeID { return 0 }),
 		"the ID 99, which":            withID(func(*viewer, protocol.Env) protocol.NodeID { return 99 }),
 		"into the view of node":       sendsFirstPeer(intKind),
-		"not in Protocol.Kinds": inEachCycle(func(v *viewer, e protocol.Env) {
-			v.sendToView(e, protocol.Packet{Kind: wordKind, Body: ""})
-		}),
-		"has a body of type string": inEachCycle(func(v *viewer, e protocol.Env) {
-			v.sendToView(e, protocol.Packet{Kind: intKind, Body: ""})
-		}),
-		"whose body has the ID 99": inEachCycle(func(v *viewer, e protocol.Env) {
-			v.sendToView(e, protocol.Packet{Kind: idsKind, Body: []protocol.NodeID{99}})
-		}),
-		"does not survive the wire": inEachCycle(func(v *viewer, e protocol.Env) {
-			v.sendToView(e, protocol.Packet{Kind: textKind, Body: "\xff"})
-		}),
+		"not in Protocol.Kinds":       sendsBody(wordKind, ""),
+		"has a body of type string":   sendsBody(intKind, ""),
+		"whose body has the ID 99":    sendsBody(idsKind, []protocol.NodeID{99}),
+		"does not survive the wire":   sendsBody(textKind, "\xff"),
+		"its body has 1048578 bytes":  sendsBody(textKind, strings.Repeat("x", 1<<20)),
+		"panicked: in a body":         sendsBody(callKind, callingBody{func() { panic("in a body") }}),
 		"changes a packet of kind ids": inEachCycle(func(v *viewer, e protocol.Env) {
 			v.sendToView(e, protocol.Packet{Kind: idsKind, Body: v.view})
 			slices.Reverse(v.view)
@@ -219,9 +231,13 @@ func TestAMembershipThatHangsIsNamed(t *testing.T) {
 
 	release := make(chan struct{})
 	defer close(release)
-	stuck := inEachCycle(func(*viewer, protocol.Env) { <-release })
-	_, err := Run(t.Context(), stuck.over(t, protocolNamed(t, "dedup")))
-	assert.ErrorContains(t, err, "membership mine hangs")
+	for place, stuck := range map[string]viewer{
+		"in a cycle": inEachCycle(func(*viewer, protocol.Env) { <-release }),
+		"in a body":  sendsBody(callKind, callingBody{func() { <-release }}),
+	} {
+		_, err := Run(t.Context(), stuck.over(t, protocolNamed(t, "dedup")))
+		assert.ErrorContains(t, err, "membership mine hangs", place)
+	}
 }
 
 func TestAMembershipMayUseTheIDsOfABody(t *testing.T) {

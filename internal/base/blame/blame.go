@@ -1,4 +1,4 @@
-// Package blame turns a panic or an endless loop in a user's protocol into an error that names the protocol, the cause
+// Package blame turns a panic or an endless loop in a user's code into an error that names the culprit, the cause
 // and the place.
 package blame
 
@@ -58,23 +58,21 @@ func PanicInLog(log []byte) error {
 	return &problem.Error{Text: text, Hint: place}
 }
 
-// Watchdog runs work that calls a protocol, and detects when the protocol hangs.
+// Watchdog runs work that calls a user's code, and detects when that code hangs.
 type Watchdog struct {
-	ProtocolName string
-	Subject      string        // names other code than a protocol, such as "observer spy"; it replaces ProtocolName
-	Limit        time.Duration // how long one call of the protocol may take
-	progress     atomic.Int64  // the number of calls that have returned
-
-	MembershipName string // the membership under the protocol, which is blamed if its own method hangs
+	Subject    string        // what is blamed for a hang, such as "protocol mine" or "observer spy"
+	Membership string        // the name of the membership that is blamed instead for a hang in CallMembership
+	Limit      time.Duration // how long one call of the user's code may take
+	progress   atomic.Int64  // the number of calls that have returned
 }
 
-// Progress tells the watchdog that a call of the protocol has returned.
+// Progress tells the watchdog that a call of the user's code has returned.
 func (w *Watchdog) Progress() { w.progress.Add(1) }
 
-// Run returns the result of work, or an error if the protocol hangs. Go cannot stop a goroutine, so hanging work is
+// Run returns the result of work, or an error if it hangs. Go cannot stop a goroutine, so hanging work is
 // abandoned, and its memory is never freed.
 //
-// When ctx ends, work must return, and Run waits for it. But if Run then finds the protocol stalled, it returns the
+// When ctx ends, work must return, and Run waits for it. But if Run then finds the work stalled, it returns the
 // error of ctx at once, instead of waiting for the whole Limit.
 func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 	// The goroutine of the work reports the header of its stack trace, by which stackOf finds it later.
@@ -106,8 +104,8 @@ func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 			stalledChecks = 0
 			continue
 		}
-		place := usersCalls(stackOf(header))
-		if place == "" { // the work is not in the user's code
+		stack := stackOf(header)
+		if usersCalls(stack) == "" { // the work is not in the user's code
 			stalledChecks = 0
 			continue
 		}
@@ -116,15 +114,20 @@ func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 			return ctx.Err()
 		}
 		stalledChecks++
-		if stalledChecks == checksPerLimit && callOfMembership().MatchString(stackOf(header)) {
-			return hangOfMembership(w.MembershipName, w.Limit, place)
-		}
 		if stalledChecks == checksPerLimit {
-			subject := cmp.Or(w.Subject, "protocol "+w.ProtocolName)
-			text := fmt.Sprintf("%s hangs: a method has not returned for %v", subject, w.Limit)
-			return &problem.Error{Text: text, Hint: place}
+			return w.hangError(stack)
 		}
 	}
+}
+
+// hangError returns the error for work that hangs with the given stack trace.
+func (w *Watchdog) hangError(stack string) error {
+	culprit := w.Subject
+	if isInMembership(stack) {
+		culprit = "membership " + w.Membership
+	}
+	text := fmt.Sprintf("%s hangs: a method has not returned for %v", culprit, w.Limit)
+	return &problem.Error{Text: text, Hint: usersCalls(stack)}
 }
 
 // stackOf returns the stack trace of the goroutine whose trace begins with header.

@@ -2,9 +2,8 @@ package blame
 
 import (
 	"fmt"
-	"time"
+	"strings"
 
-	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 )
 
@@ -18,18 +17,16 @@ func PanicOfMembership(name string, cause any) *problem.Error {
 	return &problem.Error{Text: fmt.Sprintf("membership %s panicked: %v", name, cause), Hint: PlaceOfPanic()}
 }
 
-// Membership turns a panic into a Mistake of the named membership, so that the protocol is not blamed for it. Functions
-// that call a user's membership defer it.
-func Membership(name string) {
-	if cause := recover(); cause != nil {
-		panic(Mistake{Err: PanicOfMembership(name, cause)})
-	}
+// CallMembership runs code of a user's membership, so that the protocol is not blamed for it. A panic becomes a Mistake
+// of the membership, and a Watchdog names the membership if the call hangs.
+func CallMembership(name string, call func()) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			panic(Mistake{Err: PanicOfMembership(name, cause)})
+		}
+	}()
+	call()
 }
 
-// callOfMembership matches the functions in a stack trace that call a user's membership.
-var callOfMembership = lazyre.New(`/plugin/declare\.\(\*\w+\)\.(newMember|viewAfter|Measure|DescribeMember)\(`)
-
-func hangOfMembership(name string, limit time.Duration, place string) *problem.Error {
-	text := fmt.Sprintf("membership %s hangs: a method has not returned for %v", name, limit)
-	return &problem.Error{Text: text, Hint: place}
-}
+// isInMembership reports whether a stack trace has a call of CallMembership.
+func isInMembership(stack string) bool { return strings.Contains(stack, "/blame.CallMembership(") }

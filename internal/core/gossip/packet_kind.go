@@ -24,6 +24,9 @@ type PacketKind struct {
 	// optional with MembersContent, where the body follows the list of members, and with PartContent.
 	Parse func(text []byte) (body any, err error)
 
+	// Encode replaces EncodeBody for the kinds of users' memberships, and is nil for all others. It panics if it fails.
+	Encode func(b []byte, body any) []byte
+
 	// IsBody reports whether a value has the type of Declared.Body.
 	IsBody func(any) bool
 
@@ -104,6 +107,14 @@ func CoreKinds() []*PacketKind { return []*PacketKind{Relay, Repair, Sync, Poke,
 
 // String returns the name of the kind.
 func (k *PacketKind) String() string { return k.Name }
+
+// AppendBody appends the text of a body of this kind.
+func (k *PacketKind) AppendBody(b []byte, body any) ([]byte, error) {
+	if k.Encode != nil {
+		return k.Encode(b, body), nil
+	}
+	return EncodeBody(b, body)
+}
 
 // Label returns the name by which users know the kind, such as "IHAVE".
 func (k *PacketKind) Label() string { return cmp.Or(k.Term, strings.TrimPrefix(k.Verb, "/")) }

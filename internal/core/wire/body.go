@@ -8,7 +8,7 @@ import (
 
 // AppendBody appends the body of a packet. It panics if the protocol has sent a body that cannot be encoded.
 func AppendBody(b []byte, p gossip.Packet) []byte {
-	b, err := gossip.EncodeBody(b, p.Control.Body)
+	b, err := p.Kind.AppendBody(b, p.Control.Body)
 	if err != nil {
 		panic(fmt.Sprintf("the body of a packet of kind %s cannot be encoded: %v", p.Kind, err))
 	}

@@ -108,7 +108,7 @@ func CheckContent(p gossip.Packet) error {
 		return nil
 	}
 
-	text, err := gossip.EncodeBody(nil, p.Control.Body)
+	text, err := p.Kind.AppendBody(nil, p.Control.Body)
 	if err != nil {
 		return err
 	}

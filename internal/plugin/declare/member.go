@@ -42,8 +42,9 @@ type sharedByMembers struct {
 }
 
 func (s *sharedByMembers) newMember(contacts gossip.Peers) gossip.Membership {
-	defer blame.Membership(s.name)
-	return &member{sharedByMembers: s, behavior: s.newBehavior(), env: memberEnv{shared: s, contacts: contacts}}
+	m := &member{sharedByMembers: s, env: memberEnv{shared: s, contacts: contacts}}
+	blame.CallMembership(s.name, func() { m.behavior = s.newBehavior() })
+	return m
 }
 
 func (m *member) Len() int               { return len(m.view) }
@@ -118,24 +119,27 @@ func (m *member) Receive(e gossip.MemberEnv, from gossip.NodeID, p *gossip.Packe
 }
 
 // Measure implements protocol.Measurer. The core calls it only if the membership has metrics.
-func (m *member) Measure(o protocol.Oracle, metric string) float64 {
-	defer blame.Membership(m.name)
+func (m *member) Measure(o protocol.Oracle, metric string) (value float64) {
 	m.env.MemberEnv = gossip.MemberEnv{InnerEnv: o.(gossip.InnerEnv)}
-	return m.behavior.(protocol.Measurer).Measure(&m.env, metric)
+	blame.CallMembership(m.name, func() { value = m.behavior.(protocol.Measurer).Measure(&m.env, metric) })
+	return value
 }
 
 // DescribeMember implements gossip.MemberDescriber. The core calls it only if the Behavior is a protocol.Describer.
-func (m *member) DescribeMember(e gossip.MemberEnv) string {
-	defer blame.Membership(m.name)
+func (m *member) DescribeMember(e gossip.MemberEnv) (text string) {
 	m.env.MemberEnv = e
-	return m.behavior.(protocol.Describer).Describe(&m.env).Text
+	blame.CallMembership(m.name, func() { text = m.behavior.(protocol.Describer).Describe(&m.env).Text })
+	return text
 }
 
 // handle passes an event to the Behavior by calling deliver, and then follows its view. from is the sender of the
 // event's packet, or 0.
 func (m *member) handle(e gossip.MemberEnv, from gossip.NodeID, deliver func()) {
 	m.env.MemberEnv = e
-	m.sorted = append(m.sorted[:0], m.viewAfter(deliver)...)
+	blame.CallMembership(m.name, func() {
+		deliver()
+		m.sorted = append(m.sorted[:0], m.behavior.(protocol.Viewer).View()...)
+	})
 	slices.Sort(m.sorted)
 	if slices.Equal(m.sorted, m.view) {
 		return
@@ -149,13 +153,6 @@ func (m *member) handle(e gossip.MemberEnv, from gossip.NodeID, deliver func()) 
 	if !m.isPeriodic {
 		m.reportLinks(e)
 	}
-}
-
-// viewAfter calls deliver, and returns the view of the Behavior.
-func (m *member) viewAfter(deliver func()) []gossip.NodeID {
-	defer blame.Membership(m.name)
-	deliver()
-	return m.behavior.(protocol.Viewer).View()
 }
 
 // checkView returns an error unless an ascending list has only other nodes of the network, and each of them once.

@@ -28,7 +28,8 @@ func AddedMembership(p protocol.Protocol) (row gossip.MembershipInfo, err error)
 		kind.Content = gossip.MembersContent
 		if body := kind.Declared.Body; body != nil {
 			kind.AppendIDs = newAppendIDs(reflect.TypeOf(body))
-			kind.Parse = blameMembership(p.Name, kind.Parse)
+			kind.Parse = memberParser(p.Name, kind.Parse)
+			kind.Encode = memberEncoder(p.Name, kind)
 		}
 	}
 	row = gossip.MembershipInfo{
@@ -47,14 +48,6 @@ func AddedMembership(p protocol.Protocol) (row gossip.MembershipInfo, err error)
 	defer reportPanicOfMembership(p.Name, &err)
 	_, err = row.Setup(nil)
 	return row, err
-}
-
-// blameMembership wraps the parser of a body, so that a panic in the body's methods is not blamed on the protocol.
-func blameMembership(name string, parse func([]byte) (any, error)) func([]byte) (any, error) {
-	return func(text []byte) (any, error) {
-		defer blame.Membership(name)
-		return parse(text)
-	}
 }
 
 // checkMembership refuses the parts of a declaration that mean nothing for a membership.

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/base/blame"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -37,7 +36,6 @@ func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []
 // packet. If the packet were dropped, a slow peer could conclude that this node is dead.
 func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	if d.hasAddedMembership {
-		defer blame.Membership(d.cfg.Protocol.Membership().Name) // encoding a body can run the user's code
 		d.warnIfUnheardOf(to, p.Kind)
 	}
 

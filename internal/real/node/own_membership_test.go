@@ -92,7 +92,7 @@ func TestPanicsOfBodiesNameTheMembership(t *testing.T) {
 	kind := d.cfg.Protocol.Membership().Packets[0]
 	p := gossip.Packet{Kind: kind, Control: gossip.NewMemberContent(gossip.MemberPacket{})}
 	p.Control.Body = explosive{Ratio: math.NaN()}
-	const want = "membership fragile panicked: the body of a packet of kind odd cannot be encoded: " +
+	const want = "membership fragile sends a packet of kind odd that does not survive the wire: " +
 		"json: unsupported value: NaN"
 	assert.PanicsWithError(t, want, func() { d.sendOfMembership(2, p) })
 }

@@ -34,6 +34,11 @@ func (s *schedule) oddLines(e example) (lines [][]byte) {
 	p, err := wire.Decode(e.line, e.from, s.Node(e.to))
 	require.NoError(s.t, err, "node %d has accepted this line before", e.to)
 	body := reflect.ValueOf(p.Control.Body)
+
+	// A long list may exceed the limit on bodies, which is no mistake of the membership.
+	p.Kind = new(*p.Kind)
+	p.Kind.Encode = nil
+
 	for _, length := range []int{0, 1, 2, longList} {
 		for _, nextID := range idSources {
 			p.Control.Body = reshaper{length: length, nextID: nextID}.copyOf(body).Interface()

@@ -125,5 +125,6 @@ func describeSync(p *gossip.SyncPacket) string {
 
 // BodyText returns a body as it is on the wire.
 func BodyText(body any) string {
-	return string(wire.AppendBody(nil, gossip.Packet{Control: &gossip.Control{Body: body}}))
+	p := gossip.Packet{Kind: new(gossip.PacketKind), Control: &gossip.Control{Body: body}}
+	return string(wire.AppendBody(nil, p))
 }
