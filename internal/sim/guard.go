@@ -79,6 +79,22 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 	})
 }
 
+// runAndCheck makes a run with a guard, and then calls check, which is still under that guard.
+func (s *simulation) runAndCheck(ctx context.Context, cfg Config, check func(Result) error) (Result, error) {
+	var r Result
+	err := s.runGuarded(ctx, cfg, func() (err error) {
+		r, err = s.run(ctx, cfg)
+		if err != nil {
+			return err
+		}
+		return check(r)
+	})
+	if err != nil {
+		return Result{}, err
+	}
+	return r, nil
+}
+
 // situationalError is a mistake that might not occur in another network.
 type situationalError struct{ error }
 

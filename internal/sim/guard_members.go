@@ -106,7 +106,9 @@ func (g *memberGuard) checkStep(i uint32, actions []gossip.Action) ([]gossip.Act
 	for k := range actions {
 		if !isOfMembership(&actions[k]) {
 			g.others = append(g.others, actions[k])
-		} else if err := g.checkAction(i, &actions[k]); err != nil {
+			continue
+		}
+		if err := g.checkAction(i, &actions[k]); err != nil {
 			return nil, err
 		}
 	}

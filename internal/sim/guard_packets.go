@@ -44,6 +44,16 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 	return g.checkContent(p)
 }
 
+// allowForPart raises the guard's limit on work when a part has an index that no earlier part had. Each part may cause
+// as many packets as a whole message.
+func (g *guard) allowForPart(p *gossip.Packet) {
+	index, _ := p.Part()
+	if !g.hasSeenPart[index] {
+		g.hasSeenPart[index] = true
+		g.maxWork += g.workOfMessages
+	}
+}
+
 // checkContent checks that the content of a packet survives the wire, and remembers it for checkSamples.
 func (g *guard) checkContent(p *gossip.Packet) error {
 	k := slices.Index(g.kinds, p.Kind)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -107,6 +108,10 @@ func (c coder) config(t *testing.T) Config {
 	cfg.Graph, err = topology.Generate(topology.Spec{Kind: "line", N: 5})
 	require.NoError(t, err)
 	return cfg
+}
+
+func runWithoutTrials(cfg Config) (Result, error) {
+	return new(simulation).runAndCheck(context.Background(), cfg, func(Result) error { return nil })
 }
 
 func TestPartsCountAsFractionsOfACopy(t *testing.T) {

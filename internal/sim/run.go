@@ -39,23 +39,11 @@ func (s *simulation) runChecked(ctx context.Context, cfg Config) (Result, error)
 		return s.run(ctx, cfg)
 	}
 
-	// A user's protocol is checked for mistakes, both in small trial runs and during this run.
+	// A user's code is checked for mistakes, both in small trial runs and during this run.
 	if err := TryOnce(ctx, cfg.Protocol); err != nil {
 		return Result{}, err
 	}
-
-	var r Result
-	err := s.runGuarded(ctx, cfg, func() (err error) {
-		r, err = s.run(ctx, cfg)
-		if err != nil {
-			return err
-		}
-		return s.guard.checkEnd(r.End)
-	})
-	if err != nil {
-		return Result{}, err
-	}
-	return r, nil
+	return s.runAndCheck(ctx, cfg, func(r Result) error { return s.guard.checkEnd(r.End) })
 }
 
 func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {

@@ -153,12 +153,7 @@ func runTrial(cfg Config) (string, error) {
 	hasher := NewHasher(cfg)
 	cfg.Observer = hasher
 
-	var r Result
-	err := s.runGuarded(ctx, cfg, func() (err error) {
-		r, err = s.run(ctx, cfg)
-		if err != nil {
-			return err
-		}
+	r, err := s.runAndCheck(ctx, cfg, func(r Result) error {
 		if r.End == trace.Quiet && s.active.tracked {
 			return s.checkIsDone(ctx)
 		}

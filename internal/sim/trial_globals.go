@@ -25,10 +25,7 @@ func runPaused(cfg Config, meanwhile func() error) (string, error) {
 
 	var before string
 	var isRepeatable bool // false if Measure is not deterministic, which Try reports as such
-	err := s.runGuarded(ctx, cfg, func() error {
-		if _, err := s.run(ctx, cfg); err != nil {
-			return err
-		}
+	_, err := s.runAndCheck(ctx, cfg, func(Result) error {
 		before = s.measuredText()
 		isRepeatable = s.measuredText() == before
 		return nil
