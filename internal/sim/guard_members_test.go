@@ -164,6 +164,8 @@ func TestTheGuardNamesTheMistakesOfAMembership(t *testing.T) {
 		"cannot call Env.Relay":       inEachCycle(func(_ *viewer, e protocol.Env) { e.Relay(2, 0) }),
 		"cannot call Env.Flood":       inEachCycle(func(_ *viewer, e protocol.Env) { e.Flood(0, 0) }),
 		"cannot call Env.PullFrom":    inEachCycle(func(_ *viewer, e protocol.Env) { e.PullFrom(2) }),
+		"cannot call Env.Cut":         inEachCycle(func(_ *viewer, e protocol.Env) { e.Cut(0, 0, 1) }),
+		"cannot call Env.Deliver":     inEachCycle(func(_ *viewer, e protocol.Env) { e.Deliver() }),
 		"timer must be 0 to 63":       inEachCycle(func(_ *viewer, e protocol.Env) { e.SetTimer(64, e.Now()) }),
 		"sets timer 3 to 1s":          inEachCycle(func(_ *viewer, e protocol.Env) { e.SetTimer(3, time.Second) }),
 		"to the ID 0,":                inEachCycle(func(_ *viewer, e protocol.Env) { e.Send(0, hello) }),
@@ -254,6 +256,18 @@ func TestAllProtocolsRunOverMutualViews(t *testing.T) {
 		require.NoError(t, err, name)
 		assert.Equal(t, 1.0, r.valueOrNaN("coverage"), name)
 	}
+}
+
+func TestPartsSpreadOverAMembership(t *testing.T) {
+	c := coder{count: 6, needed: 3}
+	r, err := Run(t.Context(), viewer{}.over(t, c.config(t).Protocol.Info()))
+	require.NoError(t, err)
+	assert.Equal(t, 1.0, r.valueOrNaN("coverage"))
+	assert.Equal(t, 6.0*4, r.valueOrNaN("payload_messages"), "each part crosses each link once")
+
+	c.deliver = func(e protocol.Env, parts []protocol.Part) { e.Deliver(parts[0]) }
+	_, err = Run(t.Context(), viewer{}.over(t, c.config(t).Protocol.Info()))
+	assert.ErrorContains(t, err, "protocol coder rebuilds no message")
 }
 
 func TestAProtocolCatchesUpWithAPeerThatStayedInTheView(t *testing.T) {

@@ -35,6 +35,7 @@ func TestMistakesInTheDeclarationOfAMembership(t *testing.T) {
 		"cannot set Reliable and Degree":    {New: newEmptyView, Reliable: true, Degree: 3},
 		"cannot set Notices":                {New: newEmptyView, Kinds: []*protocol.Kind{{Name: "a", Notices: true}}},
 		"cannot set Role":                   {New: newEmptyView, Kinds: []*protocol.Kind{{Name: "a", Role: 1}}},
+		"cannot set Part":                   {New: newEmptyView, Kinds: []*protocol.Kind{{Name: "a", Part: true}}},
 		"nil entry":                         {New: newEmptyView, Kinds: []*protocol.Kind{nil}},
 		"cannot declare ContactParam":       {New: newEmptyView, Params: []protocol.Param{protocol.ContactParam()}},
 		"must implement protocol.Measurer":  {New: newEmptyView, Metrics: []protocol.Metric{{Name: "a"}}},

@@ -22,6 +22,8 @@ func TestLongOwnMemberships(t *testing.T) {
 	for name, test := range map[string]func(*lab){
 		"nodes leave their ring": (*lab).nodesLeaveTheirRing,
 		"mutual links":           (*lab).mutualLinksCarryPlumtree,
+		"parts":                  (*lab).mutualLinksCarryParts,
+		"large bodies":           (*lab).bodiesExceedADatagram,
 		"several hosts":          (*lab).membershipSpansHosts,
 		"a panic":                (*lab).membershipPanics,
 		"gossip lacks it":        (*lab).gossipLacksMembership,
@@ -39,7 +41,9 @@ func buildWithMemberships(t *testing.T) string {
 	r := newReader(t)
 	r.prepareGo()
 	require.NoError(t, os.CopyFS(r.dir, os.DirFS("testdata/memberships")))
-	require.NoError(t, os.CopyFS(filepath.Join(r.dir, "overlays"), os.DirFS("../overlays")))
+	for _, name := range []string{"overlays", "partstest"} {
+		require.NoError(t, os.CopyFS(filepath.Join(r.dir, name), os.DirFS("../"+name)))
+	}
 
 	const build = "go mod init example.com/lab && go mod edit -replace gossip=../gossip && go mod tidy && go build"
 	out, err := r.shell(build).CombinedOutput()
@@ -87,6 +91,30 @@ func (l *lab) mutualLinksCarryPlumtree() {
 	l.do("send-message 2 hello --wait --timeout 1m")
 	l.do("heal")
 	l.await("get-messages 1", "hello")
+}
+
+func (l *lab) mutualLinksCarryParts() {
+	const nodes = 5
+	l.start(fmt.Sprint("line --membership mutual --param mutual_interval=200ms --protocol shards --signed -n ", nodes))
+	for id := 1; id <= nodes; id++ { // the protocol repairs nothing, so the overlay has to be complete
+		l.awaitStatus(id, "linked to all others", func(s wire.Status) bool { return len(s.Peers) == nodes-1 })
+	}
+
+	l.do("send-message 1 hello --wait --timeout 1m")
+	l.awaitStatus(nodes, "given parts", func(s wire.Status) bool { return s.Traffic.Parts.Received >= 2 })
+}
+
+func (l *lab) bodiesExceedADatagram() {
+	const network = "line -n 2 --membership bulky --protocol rumor --param bulky_bytes="
+	for _, size := range []string{"5000", "1048574"} { // with its quotes, the second text has 1 MiB
+		l.start(network + size)
+		l.await("list-peers 1", "Gossip-Node-2")
+		l.do("stop-network")
+	}
+
+	const want = "membership bulky sends a packet of kind bulk that does not survive the wire: its body has 1048577"
+	assert.Contains(l, l.fails(1, "start-network --ports-origin 0 "+network+"1048575"), want)
+	assert.Contains(l, l.fails(1, "simulate "+network+"1048575"), want)
 }
 
 func (l *lab) membershipSpansHosts() {
