@@ -11,6 +11,9 @@ package protocol
 // A node may send to the nodes that it has heard of since its start, and may have them in its view. These are its first
 // contacts, the senders of the membership's packets, and every [NodeID] in the bodies of these packets that the sender
 // had heard of. Real nodes send the addresses along, and keep them. An ID of another type, such as int, has no address.
+// The ID 0 may occur in a body, and must not enter the view.
+//
+// A body may have at most 1 MiB. Real nodes send a packet that exceeds a datagram over TCP.
 //
 // If the membership is Periodic, views may be one-sided, and only Periodic protocols run over it. Its packets are
 // datagrams, which can be lost without notice. Otherwise views must become mutual, and all protocols run over it. Its
