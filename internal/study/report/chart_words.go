@@ -210,7 +210,7 @@ func (r *Report) subtitle() string { return r.subtitleWith(r.design.TypedFaults(
 // subtitleWith is subtitle with a given list of faults.
 func (r *Report) subtitleWith(faults []string) string {
 	var parts []string
-	for _, s := range r.Points[0].Settings {
+	for _, s := range r.listedSettings() {
 		isGivenFlag := s.IsTopologyFlag() && r.design.Scenario.IsGiven(strings.ReplaceAll(s.Name, "_", "-"))
 		isOfSweptTopology := s.Owner == "topology" && r.design.Sweeps("topology") && !isGivenFlag
 		if r.design.Sweeps(s.Name) || isOfSweptTopology {

@@ -32,9 +32,9 @@ func (r *Report) addSettingRows(t *text.Table) {
 	}
 
 	var fixed, following []string
-	for _, s := range r.Points[0].Settings {
-		// Skip the swept settings, and the parameters of a swept protocol, membership or topology.
-		if varies[s.Name] || varies[s.Owner] {
+	for _, s := range r.listedSettings() {
+		// The parameters of a swept protocol, membership or topology have other rows, unless they are given for all.
+		if varies[s.Name] || (varies[s.Owner] && !r.isGivenForAll(s)) {
 			continue
 		}
 
@@ -62,6 +62,23 @@ func (r *Report) addSettingRows(t *text.Table) {
 	if params := r.paramsOfSweptOwners(varies, r.isGivenForSome); len(params) > 0 {
 		t.Row("params", strings.Join(params, ", "))
 	}
+}
+
+// listedSettings returns the settings of the first point, and the given parameters that apply only to later points.
+func (r *Report) listedSettings() []scenario.Setting {
+	listed := slices.Clone(r.Points[0].Settings)
+	for _, p := range r.design.Points {
+		for _, s := range p.Settings {
+			if r.isGiven(s) && !hasSetting(listed, s.Name) {
+				listed = append(listed, s)
+			}
+		}
+	}
+	return listed
+}
+
+func hasSetting(all []scenario.Setting, name string) bool {
+	return slices.ContainsFunc(all, func(s scenario.Setting) bool { return s.Name == name })
 }
 
 // addTopologyFlagRows adds a row for each parameter of the swept topologies that their column does not show.
@@ -158,23 +175,30 @@ func (r *Report) valuesOf(name string) (values []string) {
 }
 
 // isFromPreset reports whether the preset sets the parameter s. ownerName is the name of the protocol, membership or
-// topology that has the parameter, such as gossipsub. If isGivenForSome is true, --param takes precedence, and the
-// result is false.
+// topology that has the parameter, such as gossipsub. --param takes precedence over the preset.
 func (r *Report) isFromPreset(ownerName string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
 	presetChoosesOwner := preset.Flag(s.Owner) == ownerName // s.Owner, such as "protocol", is also the name of a flag
 	name := scenario.ParamName(s.Name)
 	isSet := (presetChoosesOwner && preset.HasParam(name)) || preset.SetsParamOf(ownerName, name)
-	return isSet && !r.isGivenForSome(ownerName, s)
+	return isSet && !r.isGiven(s)
 }
 
-// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have. The first argument
-// exists only so that the function fits paramsOfSweptOwners.
+// isGiven reports whether --param or the scenario file sets the parameter s.
+func (r *Report) isGiven(s scenario.Setting) bool {
+	isParam := s.Owner != "" && s.Owner != "topology"
+	return isParam && r.design.Scenario.IsGivenParam(s.Name)
+}
+
+// isGivenForAll reports whether s is a given parameter that all points have.
+func (r *Report) isGivenForAll(s scenario.Setting) bool {
+	return r.isGiven(s) && allPoints(r.design, func(p scenario.Point) bool { return hasSetting(p.Settings, s.Name) })
+}
+
+// isGivenForSome reports whether s is a given parameter that some points lack. The first argument exists only so that
+// the function fits paramsOfSweptOwners.
 func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
-	lacksParam := func(p scenario.Point) bool {
-		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
-	}
-	return s.Owner == "protocol" && r.design.Scenario.IsGivenParam(s.Name) && r.design.AnyPoint(lacksParam)
+	return r.isGiven(s) && !r.isGivenForAll(s)
 }
 
 // paramsOfSweptOwners lists the parameters that only some points have, because their protocol, membership or topology

@@ -40,6 +40,32 @@ func TestTheReportNamesParametersOfOnlySomeProtocols(t *testing.T) {
 	assert.Regexp(t, `\nparams +for gossipsub: d 3, for inv: relay blocks\n`, output.String())
 }
 
+func TestTheReportNamesEachGivenParameterOnce(t *testing.T) {
+	for _, test := range []struct{ flags, param, row string }{
+		{"--membership hyparview,sampling --protocol rumor", "sampling_size=20", "params for sampling:"},
+		{"--membership swim,phi --preset consul-lan", "swim_interval=2s", "params for swim:"},
+		{"--protocol dedup,rumor", "k=3", "params for rumor:"},
+		{"--protocol hybrid,rumor", "k=3", "fixed"},
+		{"--protocol dedup,rumor", "linger=3ms", "fixed"},
+		{"--protocol antientropy --param digest=ranges,bloom", "bloom_hashes=3", "fixed"},
+	} {
+		d := designOf(t, test.flags+" -n 4 --runs 1 --param "+test.param)
+		require.NoError(t, d.Fit(1<<30))
+		report, err := Run(t.Context(), d, nil)
+		require.NoError(t, err)
+		var output strings.Builder
+		require.NoError(t, report.WriteText(text.Page{Writer: &output}))
+
+		entry := strings.Replace(test.param, "=", " ", 1)
+		row := strings.Replace(test.row, " ", " +", 1)
+		assert.Regexp(t, `\n`+row+`(.|\n )* `+entry, output.String(), test.flags)
+		assert.Equal(t, 1, strings.Count(output.String(), entry), test.flags)
+
+		name, _, _ := strings.Cut(test.param, "=")
+		assert.Contains(t, report.subtitle(), strings.ReplaceAll(name, "_", " ")+" = ", test.flags)
+	}
+}
+
 // designOf makes the design of a small experiment. The flags may override its size.
 func designOf(t *testing.T, flags string, faults ...string) *experiment.Design {
 	t.Helper()
