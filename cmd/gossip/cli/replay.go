@@ -107,8 +107,8 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 		return ctx.Err()
 	}
 	if bad, ok := errors.AsType[*trace.Error](err); ok {
-		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad),
-			"create a valid trace with gossip simulate --trace FILE or gossip judge --trace FILE")
+		const validTraceHint = "create a valid trace with gossip simulate --trace FILE or gossip judge --trace FILE"
+		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad), cmp.Or(problem.HintOf(bad), validTraceHint))
 	}
 	return err
 }

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/textfile"
 	"gossip/internal/plugin/catalog"
@@ -254,8 +255,10 @@ func (r *Reader) resolveKinds(eventName, packetName string) error {
 }
 
 func (r *Reader) otherModuleError(packetName string) error {
-	return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
-		packetName, r.header.Module)
+	return &problem.Error{
+		Text: fmt.Sprintf("the packet type %.40q is from the module %.100q", packetName, r.header.Module),
+		Hint: "replay the trace with the program that wrote it",
+	}
 }
 
 // checkRecord checks the node IDs and the time of r.record.
