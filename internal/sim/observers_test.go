@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 	"gossip/internal/plugin/catalog"
@@ -106,6 +107,38 @@ func TestObserverSeesTheSenderWithEveryProtocol(t *testing.T) {
 	}
 }
 
+func TestObserverSeesTheViewsOfAUsersMembership(t *testing.T) {
+	inspect(t, sendsFirstPeer(idsKind).over(t, protocolNamed(t, "rumor")), func(n protocol.Network) {
+		views := make(map[protocol.NodeID][]int)
+		for node := range n.Nodes() {
+			views[node.ID()] = gossip.PeerIDs(node.Peers())
+		}
+		assert.Equal(t, []int{1, 2, 4}, views[3], "node 2 has told node 3 of node 1")
+	})
+}
+
+func TestObserverSeesAMessageOnlyOnceItIsRebuilt(t *testing.T) {
+	for count, want := range map[int][]protocol.NodeID{2: {1}, 3: {1, 2, 3, 4, 5}} {
+		inspect(t, coder{count: count, needed: 3}.config(t), func(n protocol.Network) {
+			key := n.Messages()[0]
+			var holders []protocol.NodeID
+			for node, behavior := range n.Nodes() {
+				if node.ID() != key.Origin {
+					assert.Len(t, behavior.(*coder).parts[key], count)
+				}
+				if i, has := node.Find(key); has {
+					holders = append(holders, node.ID())
+					assert.Equal(t, node.ID()-1, node.Sender(i))
+					assert.Equal(t, int(node.ID())-1, node.Hops(i))
+					delay := node.DeliveredAt(i) - time.Duration(key.Time)
+					assert.InDelta(t, float64(node.ID()-1), delay.Seconds(), 1e-6)
+				}
+			}
+			assert.Equal(t, want, holders, "%d of 3 parts", count)
+		})
+	}
+}
+
 func TestObserversRandDependsOnlyOnTheSeedAndTheNode(t *testing.T) {
 	draws := func(cfg Config) map[protocol.NodeID]uint64 {
 		byNode := make(map[protocol.NodeID]uint64)
@@ -157,6 +190,7 @@ func TestObserverChangesNoRun(t *testing.T) {
 	for _, info := range catalog.Memberships() {
 		configs = append(configs, lineOfFive(t, info.Name, "rumor"))
 	}
+	configs = append(configs, viewer{}.over(t, protocolNamed(t, "gossipsub")), coder{count: 3, needed: 2}.config(t))
 
 	hashOf := func(cfg Config) string {
 		hasher := NewHasher(cfg)
@@ -210,6 +244,8 @@ func TestMistakesOfObservers(t *testing.T) {
 		"calls SetTimer":   atFirstNode(func(o protocol.Oracle) { o.SetTimer(0, 0) }),
 		"calls DropTimer":  atFirstNode(func(o protocol.Oracle) { o.DropTimer(0) }),
 		"calls Contacts":   atFirstNode(func(o protocol.Oracle) { o.Contacts(1) }),
+		"calls Cut":        atFirstNode(func(o protocol.Oracle) { o.Cut(0, 0, 1) }),
+		"calls Deliver":    atFirstNode(func(o protocol.Oracle) { o.Deliver() }),
 
 		"panicked: the node has no message": atFirstNode(func(o protocol.Oracle) { o.Sender(7) }),
 		"keeps a Network or an Oracle": atFirstNode(func(o protocol.Oracle) {
