@@ -42,13 +42,7 @@ func (p Program) Main() {
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
 
-	replaced, err := addProtocols(p.Protocols)
-	if err == nil {
-		replaced, err = addMemberships(p.Memberships, replaced)
-	}
-	if err == nil {
-		err = addObservers(p.Observers)
-	}
+	replaced, err := p.addToCatalog()
 	if err != nil {
 		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
 		text.WriteError(os.Stderr, err.Error(), hint)

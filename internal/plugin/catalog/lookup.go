@@ -96,25 +96,22 @@ func HasMetric(name string) bool {
 	return slices.ContainsFunc(protocols, ofProtocol) || slices.ContainsFunc(Memberships(), ofMembership)
 }
 
-// AddedProtocolWithMetric returns the name of the user's protocol that declares a metric, or "" if there is none.
-func AddedProtocolWithMetric(metric string) string {
+// AddedOwnerOfMetric returns the name of the user's protocol or membership that declares a metric, or "" if there is
+// none.
+func AddedOwnerOfMetric(metric string) string {
 	for i := range protocols {
 		if protocols[i].IsAdded && protocols[i].HasMetric(metric) {
 			return protocols[i].Name
 		}
 	}
-	return ""
-}
 
-// AddedOwnerOfMetric is like AddedProtocolWithMetric, but also knows the user's memberships.
-func AddedOwnerOfMetric(metric string) string {
 	hasName := func(m gossip.Metric) bool { return m.Name == metric }
 	for i := range memberships {
 		if memberships[i].IsAdded && slices.ContainsFunc(memberships[i].Metrics, hasName) {
 			return memberships[i].Name
 		}
 	}
-	return AddedProtocolWithMetric(metric)
+	return ""
 }
 
 // MembershipsWithTokens returns the names of the memberships whose nodes have tokens on a ring.

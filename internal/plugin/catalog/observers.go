@@ -14,7 +14,7 @@ var observers []gossip.ObserverInfo
 // Observers returns the observers that a user has added; none is built in. The caller must not change the list.
 func Observers() []gossip.ObserverInfo { return observers }
 
-// AddObserver adds a user's observer. It must be called before the program does anything else, but after Add.
+// AddObserver adds a user's observer. It must be called before the program does anything else.
 func AddObserver(row gossip.ObserverInfo) { observers = append(observers, row) }
 
 // HasObserver reports whether an observer has this name.

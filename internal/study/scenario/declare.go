@@ -14,8 +14,8 @@ import (
 )
 
 // DeclareProtocol turns a user's protocol into a row of the catalog, as declare.Added does. It also refuses the verbs
-// of clients, and the metrics of the user's other protocols. It accepts the names of gossip's own settings and metrics,
-// because a protocol must keep working when a later release takes one of its names.
+// of clients. It accepts the names of gossip's own settings and metrics, because a protocol must keep working when a
+// later release takes one of its names.
 func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	row, err := declare.Added(p)
 	if err != nil {
@@ -28,15 +28,6 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	for _, kind := range row.Packets {
 		if kind.CarriesPart() {
 			kind.Code = erasure.ReedSolomon{} // package declare cannot set it, because gossip-node contains that package
-		}
-	}
-
-	for _, m := range row.Metrics {
-		// The catalog may already contain p, so a metric that p itself owns is no conflict.
-		owner := catalog.AddedProtocolWithMetric(m.Name)
-		if owner != "" && owner != p.Name {
-			return row, fmt.Errorf("protocol %q: protocol %s already has a metric %s; choose another name",
-				p.Name, owner, m.Name)
 		}
 	}
 	return row, nil
@@ -54,16 +45,6 @@ func DeclareMembership(p protocol.Protocol) (gossip.MembershipInfo, error) {
 	}
 	if err := checkVerbs(row.Packets); err != nil {
 		return row, fmt.Errorf("membership %q: %w", p.Name, err)
-	}
-
-	for _, m := range row.Metrics {
-		// The catalog may already contain p, so a metric that p itself owns is no conflict.
-		owner := catalog.AddedOwnerOfMetric(m.Name)
-		isTaken := (owner != "" && owner != p.Name) || catalog.AddedProtocolWithMetric(m.Name) != ""
-		if isTaken {
-			return row, fmt.Errorf("membership %q: %s already has a metric %s; choose another name",
-				p.Name, owner, m.Name)
-		}
 	}
 	return row, nil
 }
