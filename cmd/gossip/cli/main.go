@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,6 +15,7 @@ import (
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/slice"
+	"gossip/internal/plugin/catalog"
 	"gossip/protocol"
 )
 
@@ -118,4 +120,21 @@ func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) in
 		report.printText(c.err)
 	}
 	return report.Code
+}
+
+// warnOfPanic warns if a node has ended because a user's protocol has panicked. It does nothing unless the command has
+// opened the network.
+func (c *cli) warnOfPanic() {
+	if !c.hasOpened.Load() || !catalog.HasAdded() {
+		return
+	}
+	network, err := c.open()
+	if err != nil {
+		return
+	}
+
+	if err := network.ProtocolPanic(); err != nil {
+		place, _, _ := strings.Cut(problem.HintOf(err), "\n") // the hint begins with the place of the panic
+		c.noteUnlessJSON("warning: %s\n  %s", text.Printable(err.Error()), text.Printable(place))
+	}
 }
