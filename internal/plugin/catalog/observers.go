@@ -43,6 +43,12 @@ func ObserverWithParam(name string) (observer string, declared param.Param) {
 	return "", param.Param{}
 }
 
+// IsObserverParam reports whether an observer declares a parameter; see ObserverWithParam.
+func IsObserverParam(name string) bool {
+	observer, _ := ObserverWithParam(name)
+	return observer != ""
+}
+
 // ObserverParams returns the parameters of all observers.
 func ObserverParams() (params []param.Param) {
 	for _, o := range observers {

@@ -44,15 +44,10 @@ func (s *Scenario) findUserParams() {
 
 // paramKey returns the key for a name in --param. The parameter of an observer hides a built-in one of the same name.
 func (s *Scenario) paramKey(name string) string {
-	if isObserverParam(name) {
+	if catalog.IsObserverParam(name) {
 		return observerParamPrefix + name
 	}
 	return s.protocolParamKey(name)
-}
-
-func isObserverParam(name string) bool {
-	observer, _ := catalog.ObserverWithParam(name)
-	return observer != ""
 }
 
 // protocolParamKey returns the key of a parameter of a protocol or a membership.

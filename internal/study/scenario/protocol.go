@@ -49,7 +49,7 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 func (s *Scenario) ownParams(values Combination, info gossip.ProtocolInfo, membership string) map[string]string {
 	params := make(map[string]string)
 	for _, given := range s.Params {
-		if !isObserverParam(given.Name) {
+		if !catalog.IsObserverParam(given.Name) {
 			params[given.Name] = values[s.paramKey(given.Name)].Text
 		}
 	}
@@ -214,7 +214,7 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 	var axes []Axis
 	for _, given := range s.Params {
 		newAxis := s.protocolParamAxis
-		if isObserverParam(given.Name) {
+		if catalog.IsObserverParam(given.Name) {
 			newAxis = s.observerParamAxis
 		}
 

@@ -33,11 +33,6 @@ func (d describer) observerGroups() (groups []Group) {
 	return groups
 }
 
-func isOfObserver(paramName string) bool {
-	observer, _ := catalog.ObserverWithParam(paramName)
-	return observer != ""
-}
-
 // observerValues returns the value of each parameter of the observers.
 func observerValues(given map[string]string) (map[string]string, error) {
 	values := make(map[string]string)
@@ -59,6 +54,6 @@ func dropObserverParams(side url.Values) {
 	}
 	side["param"] = slices.DeleteFunc(slices.Clone(side["param"]), func(setting string) bool {
 		name, _, _ := strings.Cut(setting, "=")
-		return isOfObserver(flags.ParamName(name))
+		return catalog.IsObserverParam(flags.ParamName(name))
 	})
 }

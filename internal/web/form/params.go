@@ -118,7 +118,7 @@ func choiceDoc(p param.Param, v int64) string {
 // gossip.Pairing.
 func (d describer) accepts(p param.Param, v int64) bool {
 	changed := withParam(d.settings, p.Name, p.Format(v))
-	if isOfObserver(p.Name) {
+	if catalog.IsObserverParam(p.Name) {
 		_, err := observerValues(givenParams(changed))
 		return err == nil
 	}
@@ -138,7 +138,7 @@ func (d describer) accepts(p param.Param, v int64) bool {
 func protocolFor(settings url.Values, given map[string]string) (*gossip.Protocol, error) {
 	membership, protocol := membershipOf(settings), protocolOf(settings)
 	given = maps.Clone(given)
-	maps.DeleteFunc(given, func(name, _ string) bool { return isOfObserver(name) })
+	maps.DeleteFunc(given, func(name, _ string) bool { return catalog.IsObserverParam(name) })
 
 	use := scenario.PresetUse{Preset: presetOf(settings)}
 	return catalog.NewProtocolOver(membership, protocol, use.AddParams(membership, protocol, given))
@@ -184,7 +184,7 @@ func withParam(settings url.Values, name, value string) url.Values {
 
 // defaultOf returns the value of a parameter that is not among the given ones. isValid is false if these are invalid.
 func defaultOf(settings url.Values, given map[string]string, name string) (value string, isValid bool) {
-	if isOfObserver(name) {
+	if catalog.IsObserverParam(name) {
 		values, err := observerValues(given)
 		return values[name], err == nil
 	}
@@ -206,6 +206,8 @@ func declaredParams(settings url.Values) []param.Param {
 // withOnlyParams removes all parameters of the first run but the kept ones, and those of observers, which suit any run.
 func withOnlyParams(settings url.Values, kept []param.Param) url.Values {
 	given := givenParams(settings)
-	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(kept, name) && !isOfObserver(name) })
+	maps.DeleteFunc(given, func(name, _ string) bool {
+		return !param.Has(kept, name) && !catalog.IsObserverParam(name)
+	})
 	return withParams(settings, given)
 }
