@@ -156,6 +156,9 @@ func reportObserverPanic(observer string, err *error) {
 	case misuse:
 		*err = &problem.Error{Text: string(cause), Hint: blame.PlaceOfPanic()}
 	default:
-		*err = &problem.Error{Text: fmt.Sprintf("observer %s panicked: %v", observer, cause), Hint: blame.PlaceOfPanic()}
+		*err = &problem.Error{
+			Text: fmt.Sprintf("observer %s panicked: %v", observer, cause),
+			Hint: blame.PlaceOfPanic(),
+		}
 	}
 }

@@ -27,7 +27,8 @@ type misuse string
 // current returns the simulation, and panics if the observer may no longer read it.
 func (n *observedNetwork) current() *simulation {
 	if n.isOver.Load() {
-		panic(misuse("observer " + n.observer + " keeps a Network or an Oracle, which is valid only during one Measure"))
+		const mistake = " keeps a Network or an Oracle, which is valid only during one Measure"
+		panic(misuse("observer " + n.observer + mistake))
 	}
 	return n.sim
 }

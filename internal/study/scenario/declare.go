@@ -25,9 +25,11 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	if err := checkVerbs(row.Packets); err != nil {
 		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
 	}
+
+	// Package declare cannot set the code, because gossip-node contains that package and needs no code.
 	for _, kind := range row.Packets {
 		if kind.CarriesPart() {
-			kind.Code = erasure.ReedSolomon{} // package declare cannot set it, because gossip-node contains that package
+			kind.Code = erasure.ReedSolomon{}
 		}
 	}
 	return row, nil
