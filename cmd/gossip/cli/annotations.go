@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/settings"
 )
 
 // These keys of cobra's annotations hold what a command declares about its command line. The code that all
@@ -77,3 +78,6 @@ func checkExclusive(fs *pflag.FlagSet) error {
 	}
 	return nil
 }
+
+// isObservable reports whether a command runs the user's observers.
+func isObservable(cmd *cobra.Command) bool { return cmd.Name() == settings.Simulate.String() }

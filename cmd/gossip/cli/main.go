@@ -26,18 +26,6 @@ import (
 // Main reports the error and exits with code 1.
 func Main(protocols ...protocol.Protocol) { Program{Protocols: protocols}.Main() }
 
-// Program is the gossip program with the additions of a user. Name the fields in a literal, because it may gain more.
-type Program struct {
-	// Protocols are offered by --protocol.
-	Protocols []protocol.Protocol
-
-	// Memberships are offered by --membership. Their Behaviors must implement protocol.Viewer.
-	Memberships []protocol.Protocol
-
-	// Observers add metrics to all simulations.
-	Observers []protocol.Observer
-}
-
 // Main is like the function [Main], with all additions of the program.
 func (p Program) Main() {
 	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument { // a command has started this process to talk to Nomad

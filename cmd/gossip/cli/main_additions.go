@@ -10,10 +10,23 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
 	"gossip/internal/study/scenario"
+	"gossip/protocol"
 )
 
 // This file adds the protocols, memberships and observers of a Program to the catalog. Their names may be those of
 // built-in ones, but must differ from each other.
+
+// Program is the gossip program with the additions of a user. Name the fields in a literal, because it may gain more.
+type Program struct {
+	// Protocols are offered by --protocol.
+	Protocols []protocol.Protocol
+
+	// Memberships are offered by --membership. Their Behaviors must implement protocol.Viewer.
+	Memberships []protocol.Protocol
+
+	// Observers add metrics to all simulations.
+	Observers []protocol.Observer
+}
 
 // addToCatalog checks the additions of the program, and adds them. It returns the names of the built-in protocols and
 // memberships that they replace.

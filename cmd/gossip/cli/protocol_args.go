@@ -9,7 +9,6 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
-	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 )
@@ -100,9 +99,6 @@ func chosenParams(cmd *cobra.Command) (params []param.Param) {
 	}
 	return params
 }
-
-// isObservable reports whether a command runs the user's observers.
-func isObservable(cmd *cobra.Command) bool { return cmd.Name() == settings.Simulate.String() }
 
 // chosenNames returns the comma-separated names in a flag. If the flag was not given, the preset's value replaces the
 // default.
