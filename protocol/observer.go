@@ -36,6 +36,7 @@ type Network interface {
 	// Nodes yields the live nodes in ascending order of their IDs, including paused and Byzantine ones. A node that has
 	// restarted knows nothing of the time before. For a protocol of your own, a type assertion on the Behavior gives
 	// access to its state. Return NaN if the assertion fails, because the observer measures the other protocols too.
+	// The Behavior is never that of a membership. A message in parts is stored only once it has been rebuilt.
 	//
 	// The Oracle only reads: Contacts, and the methods that send or change something, end the command with an error.
 	// Its Peers are those that the membership currently provides, and may include nodes that are down.
