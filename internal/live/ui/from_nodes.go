@@ -7,7 +7,6 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
-	"gossip/internal/plugin/catalog"
 	"gossip/internal/web/recording"
 )
 
@@ -18,7 +17,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
 
-	hasParts := sendsParts(r.Protocol)
+	hasParts := slices.ContainsFunc(messages, func(m observe.Traced) bool { return m.HasParts })
 	if hasParts {
 		r.AddNotes("real nodes report only the part that completes a message, which is shown as its first copy")
 	}
@@ -29,7 +28,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 		origin := slices.Index(r.IDs, m.Origin)
 		r.Messages = append(r.Messages, recording.Message{Text: m.Text, Origin: origin, At: accepted})
 		addChangedTexts(r, m, i, accepted)
-		for _, c := range copiesOf(m, latency, hasParts) {
+		for _, c := range copiesOf(m, latency) {
 			c.message = i
 			c.start = max(c.start+accepted, 0)
 			c.end = max(c.end+accepted, 0)
@@ -64,12 +63,6 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	}
 }
 
-// sendsParts reports whether the protocol of this name has a kind of packet with a part.
-func sendsParts(name string) bool {
-	protocol, _ := catalog.LookupProtocol(name) // an unknown protocol has no kinds
-	return slices.ContainsFunc(protocol.Packets, (*gossip.PacketKind).CarriesPart)
-}
-
 // routeOf converts a path. It leaves out the nodes that have been removed, whose index is -1.
 func routeOf(path *gossip.Path, index func(gossip.NodeID) int) (route recording.Route) {
 	for _, id := range path.AppendIDs(nil) {
@@ -94,8 +87,8 @@ func byEnd(a, b arrivedCopy) int { return cmp.Compare(a.end, b.end) }
 // send, so the start of each copy is an estimate: the copy leaves its sender when the message is delivered there. If
 // the hop would then take longer than the latency of the links can explain, the copy leaves later.
 //
-// With hasParts, a node on a path may have forwarded a part before it had the message, or without ever getting it.
-func copiesOf(m observe.Traced, latency time.Duration, hasParts bool) (copies []arrivedCopy) {
+// With parts, a node on a path may have forwarded a part before it had the message, or without ever getting it.
+func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 	const forwardingTime = 10 * time.Millisecond // how long a node may need to forward a message
 	longestHop := (latency + forwardingTime).Microseconds()
 
@@ -111,14 +104,6 @@ func copiesOf(m observe.Traced, latency time.Duration, hasParts bool) (copies []
 		}
 	}
 
-	// A rebuilt message is shown as its last part, whose sender need not have had the message.
-	if m.HasParts {
-		for i, c := range copies {
-			copies[i].start = max(c.end-latency.Microseconds(), 0)
-		}
-		return copies
-	}
-
 	// Follow the path of each copy to find when the copy left its sender. If a node on the path has no known delivery,
 	// estimate that delivery, and append it to copies. The loop does not visit the appended copies.
 	slices.SortStableFunc(copies, byEnd)
@@ -130,7 +115,7 @@ func copiesOf(m observe.Traced, latency time.Duration, hasParts bool) (copies []
 			at, known := deliveredAt[node]
 			estimate := max(sentAt, c.end*int64(hop)/int64(hops)) // as if all hops took equally long
 			switch {
-			case hasParts && (!known || at > c.end):
+			case m.HasParts && (!known || at > c.end):
 				at = estimate
 			case !known: // the node has exited since
 				at = estimate

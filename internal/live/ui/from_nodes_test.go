@@ -14,15 +14,20 @@ import (
 // Node 2 has forwarded the last part of node 3, but has never got enough parts itself.
 func TestANodeOnThePathOfAPartNeedNotHaveTheMessage(t *testing.T) {
 	origin, path := gossip.NewPath([]gossip.NodeID{1}), gossip.NewPath([]gossip.NodeID{1, 2, 3})
-	traced := observe.Traced{Live: []observe.Node{
+	traced := observe.Traced{HasParts: true, Summary: observe.Summary{Origin: 1}, Live: []observe.Node{
 		{ID: 1, Arrivals: []observe.Arrival{{Path: origin}}},
 		{ID: 2},
 		{ID: 3, Arrivals: []observe.Arrival{{Path: path, At: 8 * time.Millisecond}}},
 	}}
 
-	const hasParts = true
 	assert.Equal(t, []arrivedCopy{
 		{path: origin, kind: recording.FirstCopy},
 		{path: path, start: 4000, end: 8000, kind: recording.FirstCopy},
-	}, copiesOf(traced, time.Second, hasParts))
+	}, copiesOf(traced, time.Second))
+
+	r := recording.Recording{IDs: []int{1, 2, 3}}
+	addTraced(&r, []observe.Traced{traced}, 0, time.Second)
+	assert.Equal(t, []int{0, 2}, r.Deliveries.Node)
+	assert.Equal(t, []int{0, 1, 2}, r.Deliveries.Routes[1].Path)
+	assert.Contains(t, r.Note, "only the part that completes a message")
 }
