@@ -2,12 +2,14 @@ package cluster
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
+	"gossip/internal/model/spread"
 )
 
 // NodeStatus says how a node looks from outside.
@@ -43,7 +45,7 @@ type NodeInfo struct {
 	PSSBytes int64        `json:"pss_bytes"` // the proportional set size of the process; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
 	Refused  wire.Refused `json:"refused"`
-	Rejected int64        `json:"rejected,omitempty"` // see wire.Counts
+	Rejected int64        `json:"rejected,omitempty"` // wire.Status.CopiesRejected, rounded up
 
 	StateFull bool     `json:"state_full,omitempty"` // see wire.Status
 	Topics    []string `json:"topics,omitempty"`     // see wire.Status
@@ -156,9 +158,7 @@ func (info *NodeInfo) fillFromStatus() {
 	info.Topics = status.Topics
 	info.Members = status.Members
 	info.Counts = status.Counts
-	if status.Counts != nil {
-		info.Rejected = status.Counts.Rejected
-	}
+	info.Rejected = int64(math.Ceil(spread.Exact(status.CopiesRejected())))
 
 	started := time.Unix(0, status.StartedNS)
 	info.Uptime = max(0, time.Since(started)) // the clock of the node's host may be ahead

@@ -56,7 +56,7 @@ func (t *tally) countSentInDetail(from uint32, p *gossip.Packet, size int) {
 	}
 }
 
-// countArrivedInDetail is addArrived for the details.
+// countArrivedInDetail is countArrived for the details.
 func (t *tally) countArrivedInDetail(to uint32, p *gossip.Packet, copies float64) {
 	message := &t.details.messages[t.indexOf(p.Message)]
 	if message.arrived == nil {

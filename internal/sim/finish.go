@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"gossip/internal/model/settings"
+	"gossip/internal/model/spread"
 )
 
 // A part sets some metrics from the current state of a run, and changes nothing else.
@@ -99,7 +100,7 @@ func (s *simulation) setCounts(r *Result) {
 		r.Set("batches", float64(t.payload.packets+t.control.packets-t.joinedBatch))
 	}
 	if len(t.messages) > 0 && s.cfg.Signed {
-		r.Set("rejected", float64(t.rejected))
+		r.Set("rejected", spread.Exact(t.rejected))
 	}
 }
 

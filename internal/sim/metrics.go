@@ -155,8 +155,8 @@ var metrics = [...]Metric{
 	{"accepted", "texts", "messages accepted", common, spreading,
 		"number of messages that their origin accepted from a client; a crashed origin accepts none"},
 	{"rejected", "copies", "copies rejected", common, spreading.with(settings.Signatures),
-		"with --signed: total copies that honest nodes rejected because they had no valid signature; they " +
-			"count as neither deliveries nor duplicates"},
+		"with --signed: total copies that honest nodes rejected because they had no valid signature, with " +
+			"forged parts as fractions; they count as neither deliveries nor duplicates"},
 	{"estimate", "value", "estimate", jelasity, aggregation,
 		"aggregation: a node's estimate of true_value"},
 	{"true_value", "value", "true value", jelasity, aggregation,

@@ -153,10 +153,15 @@ func TestPartsCountAsFractionsOfACopy(t *testing.T) {
 			change: func(cfg *Config) { cfg.Faults = onNode3(fault.Corrupt) },
 			want:   map[string]float64{"coverage": 1, "changed_delivered": 0.5, "duplicates": 0},
 		},
-		"corrupt with signatures": { // nodes 4 and 5 each reject the text once, and get three more parts of it
+		"corrupt with signatures": { // nodes 4 and 5 each get six forged parts, so only node 2 has a duplicate
 			count:  6,
 			change: func(cfg *Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
-			want:   map[string]float64{"coverage": 0.5, "changed_delivered": 0, "rejected": 2, "duplicates": 3.0 / 4},
+			want:   map[string]float64{"coverage": 0.5, "changed_delivered": 0, "rejected": 4, "duplicates": 1.0 / 4},
+		},
+		"too few forged parts to rebuild": {
+			count:  2,
+			change: func(cfg *Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
+			want:   map[string]float64{"rejected": 4.0 / 3, "duplicates": 2.0 / 3 / 4},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

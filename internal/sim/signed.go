@@ -13,13 +13,8 @@ func signerOf(cfg Config) gossip.Signer {
 	return signing.NewSimulated(cfg.Seed)
 }
 
-// countRejected counts a copy that is not authentic, and undoes the arrival that countReceived has counted for it.
-// For a message that was rebuilt, that is the arrival of the parts that it needed.
-func (t *tally) countRejected(node uint32, p *gossip.Packet) {
-	if !t.sim.audience.measures(node) || t.isOfWarmup(p) {
-		return
-	}
-
-	t.rejected++
-	t.addArrived(node, p, -1)
+// isForgery reports whether a payload packet has a changed text, or a part of one, in a signed run. A node rejects such
+// a copy at once, and such a part if it rebuilds the text.
+func (t *tally) isForgery(p *gossip.Packet) bool {
+	return t.countsChanged && t.sim.cfg.Signed && t.isChanged(p.Message)
 }

@@ -82,8 +82,6 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 	case gossip.Replace:
 		s.tally.textReplaced(i, a.Packet.Message)
 		s.observe(trace.Replaced, i, uint32(a.Peer-1), &a.Packet)
-	case gossip.Reject:
-		s.tally.countRejected(i, &a.Packet)
 	case gossip.NewPeers:
 		s.observeView(i)
 	case gossip.Notify:

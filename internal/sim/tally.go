@@ -28,7 +28,7 @@ type tally struct {
 	arrived       float64   // the number of copies that arrived at measured nodes
 	arrivedAtDead float64   // the number of arrived copies whose receivers have crashed since
 	copiesByNode  []float64 // the copies that arrived at each node since it started; nil if no node ever crashes
-	rejected      int64     // the number of copies that were not authentic; they do not count as arrived
+	rejected      float64   // the number of copies that were not authentic; they do not count as arrived
 
 	details *details // nil unless the request needs them
 
@@ -259,12 +259,18 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 
 	t.addLoad(to)
 	if p.Kind.Payload() && t.sim.audience.measures(to) {
-		t.addArrived(to, p, p.Copies())
+		t.countArrived(to, p)
 	}
 }
 
-// addArrived changes the number of copies of a packet's message that have arrived at a measured node.
-func (t *tally) addArrived(node uint32, p *gossip.Packet, copies float64) {
+// countArrived counts a payload packet that has arrived at a measured node.
+func (t *tally) countArrived(node uint32, p *gossip.Packet) {
+	copies := p.Copies()
+	if t.isForgery(p) {
+		t.rejected += copies
+		return
+	}
+
 	t.arrived += copies
 	if t.copiesByNode != nil {
 		t.copiesByNode[node] += copies

@@ -206,6 +206,15 @@ func forgedLength(originalLength int) int { return max(originalLength-1, 1) }
 type forger struct {
 	text             string   // forgedWord, repeated often enough for the longest text so far
 	original, forged *Message // the last message that was forged, and its forgery
+	unsigned         Message  // the last forgery that Node.IsForgery has verified
+}
+
+// textOf returns the forged text of a given length.
+func (f *forger) textOf(length int) string {
+	if length > len(f.text) {
+		f.text = strings.Repeat(forgedWord, length/len(forgedWord)+1)
+	}
+	return f.text[:length]
 }
 
 func (f *forger) forge(m *Message) *Message {
@@ -214,14 +223,11 @@ func (f *forger) forge(m *Message) *Message {
 	}
 
 	size := m.TextSize() // the message of a part may lack its text
-	if size > len(f.text) {
-		f.text = strings.Repeat(forgedWord, size/len(forgedWord)+1)
-	}
-	if m.HasTextOf(&Message{Text: f.text[:size]}) {
+	if m.HasTextOf(&Message{Text: f.textOf(size)}) {
 		return m // the text is forged already
 	}
 
-	f.original, f.forged = m, m.withText(f.text[:forgedLength(size)])
+	f.original, f.forged = m, m.withText(f.textOf(forgedLength(size)))
 	return f.forged
 }
 

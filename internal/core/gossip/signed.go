@@ -31,6 +31,27 @@ func (n *Node) verify(m *Message) bool {
 	return n.arena.cfg.Signer.Verify(m)
 }
 
+// IsForgery reports whether a message has a forged text (see IsForged) that is not authentic. The message may have only
+// a Piece of that text. Only measurements may ask, because a node cannot tell in general whether a part is authentic.
+func (n *Node) IsForgery(m *Message) bool {
+	if n.arena.cfg.Signer == nil {
+		return false
+	}
+
+	f := &n.arena.forger
+	forged := m.withText(f.textOf(m.TextSize()))
+	if !m.HasTextOf(forged) {
+		return false
+	}
+
+	// A client may have published such a text. Verify it once, and not for each of its parts.
+	if *forged != f.unsigned && n.verify(forged) {
+		return false
+	}
+	f.unsigned = *forged
+	return true
+}
+
 // reject handles a copy that is not authentic. The copy leaves no trace in the store, so the node still accepts the
 // true message from any peer.
 func (n *Node) reject(from NodeID, p *Packet) {

@@ -117,14 +117,26 @@ type PartTraffic struct {
 	Received int64 `json:"received"` // the parts among Traffic.RelaysReceived, without Traffic.OtherTopics
 
 	SentCopies      float64 `json:"sent_copies"`      // Sent, in copies
-	ReceivedCopies  float64 `json:"received_copies"`  // Received, in copies
+	ReceivedCopies  float64 `json:"received_copies"`  // Received, in copies, without RejectedCopies
 	DuplicateCopies float64 `json:"duplicate_copies"` // the share of ReceivedCopies whose messages were stored already
+
+	// RejectedCopies counts the parts for which gossip.Node.IsForgery is true. Counts.Rejected leaves out their texts.
+	RejectedCopies float64 `json:"rejected_copies,omitempty"`
+}
+
+// CopiesRejected returns the copies without a valid signature that were received, whole or in parts.
+func (s Status) CopiesRejected() float64 {
+	if s.Counts == nil {
+		return 0
+	}
+	return float64(s.Counts.Rejected) + s.Traffic.Parts.RejectedCopies
 }
 
 // CopiesSent returns the copies of messages that were sent, whole or in parts.
 func (t Traffic) CopiesSent() float64 { return float64(t.RelaysSent-t.Parts.Sent) + t.Parts.SentCopies }
 
-// CopiesReceived returns the copies of messages that were received, whole or in parts, without those of other topics.
+// CopiesReceived returns the copies of messages that were received, whole or in parts. It leaves out other topics and
+// forged parts.
 func (t Traffic) CopiesReceived() float64 {
 	return float64(t.RelaysReceived-t.OtherTopics-t.Parts.Received) + t.Parts.ReceivedCopies
 }

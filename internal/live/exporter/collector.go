@@ -102,7 +102,8 @@ func (s series) addTraffic(status wire.Status) {
 			"Copies received of messages that the node already stored.")
 	}
 	if status.Signed && status.Counts != nil {
-		s.counter("rejected_total", status.Counts.Rejected, "Copies rejected because they had no valid signature.")
+		s.fractionCounter("rejected_total", status.CopiesRejected(),
+			"Copies rejected because they had no valid signature.")
 	}
 }
 

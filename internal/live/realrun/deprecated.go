@@ -133,7 +133,8 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 	isAfterCopy := false              // the previous arrival was a whole copy, so a delivery needs no parts
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		isDelivery := r.Kind == trace.Delivered
-		isPayloadArrival := r.Kind == trace.Received && r.Packet.Kind.Payload()
+		isForgery := cfg.Signed && r.IsChanged
+		isPayloadArrival := r.Kind == trace.Received && r.Packet.Kind.Payload() && !isForgery
 		if !isDelivery && !isPayloadArrival {
 			return
 		}

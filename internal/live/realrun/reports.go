@@ -8,6 +8,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/spread"
 	"gossip/internal/real/client"
 	"gossip/internal/sim"
 )
@@ -145,13 +146,11 @@ func (p *processes) setMeasurements(r *sim.Result, reports []nodeReport) {
 
 // setRejected sets the metric "rejected". The metric misses what a process had rejected before it crashed.
 func (p *processes) setRejected(r *sim.Result, reports []nodeReport) {
-	rejected := int64(0)
+	rejected := 0.0
 	for _, n := range p.ofAudience(reports) {
-		if n.Counts != nil {
-			rejected += n.Counts.Rejected
-		}
+		rejected += n.CopiesRejected()
 	}
-	r.Set("rejected", float64(rejected))
+	r.Set("rejected", spread.Exact(rejected))
 }
 
 // setViewAccuracy sets what the request needs of view_accuracy. down has the IDs of the nodes that are not live.

@@ -103,6 +103,7 @@ func countParts(p tab) {
 		network+"protocol=shards&param=needed=5&param=shards=8&loss=0.3", // only two nodes get the message
 		network+"protocol=shards&param=decoding=20ms&fault=crash 2..9 at 30ms for 5ms",
 		network+"protocol=shards&fault=corrupt 2 nodes&subscribers=0.8",
+		network+"protocol=shards&param=needed=3&param=shards=6&signed=true&fault=corrupt 3 nodes",
 		network+"protocol=stemmed&fault=corrupt 4 nodes&signed=true",
 	)
 }

@@ -14,6 +14,7 @@
 // every later copy is a duplicate. The origin delivers at hop 0, and delays count from that moment.
 // A part of a message is a fraction of a copy: 1/k if k parts rebuild the message. All parts but the k that lead to
 // a delivery count as duplicates, even at a node that never gets enough of them.
+// In a signed network, a forged copy or part is neither a delivery nor a duplicate.
 //
 // Coverage, delays, hops and duplicates refer to the nodes that are live at the end. For a restarted node, only
 // what it has received since its restart counts.

@@ -11,14 +11,14 @@ func Redundancy(copies float64, deliveries int) (rmr float64, defined bool) {
 	if deliveries == 0 {
 		return 0, false
 	}
-	return exact(copies)/float64(deliveries) - 1, true
+	return Exact(copies)/float64(deliveries) - 1, true
 }
 
 // Duplicates returns the copies that are not among the deliveries from a peer.
-func Duplicates(copies float64, deliveries int) float64 { return exact(copies) - float64(deliveries) }
+func Duplicates(copies float64, deliveries int) float64 { return Exact(copies) - float64(deliveries) }
 
-// exact removes the rounding error from a sum of parts that is a whole number, so that three thirds leave no duplicate.
-func exact(copies float64) float64 {
+// Exact removes the rounding error from a sum of parts that is a whole number, so that three thirds leave no duplicate.
+func Exact(copies float64) float64 {
 	const relativeError = 1e-9
 	whole := math.Round(copies)
 	if math.Abs(copies-whole) <= relativeError*max(whole, 1) {
@@ -30,7 +30,7 @@ func exact(copies float64) float64 {
 // Traffic returns the copies that were sent, per message and node (m in Demers et al. 1987). Unlike
 // the metrics of a Tally, it includes lost packets and crashed nodes.
 func Traffic(sent float64, messages, nodes int) float64 {
-	return exact(sent) / (float64(messages) * float64(nodes))
+	return Exact(sent) / (float64(messages) * float64(nodes))
 }
 
 // Rank returns the given percentage of n, rounded up. This is also the position, counted from 1, of that percentile

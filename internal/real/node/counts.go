@@ -22,13 +22,17 @@ func (d *driver) countReceived(p *gossip.Packet) {
 	}
 }
 
-// undoReceived takes a text that the core has rejected out of the duplicates.
-func (d *driver) undoReceived(ev *gossip.Event, rejected *gossip.Action) {
-	if d.isRebuilt(ev, rejected) {
+// countRejected counts a text that the core has rejected, and takes it out of the duplicates.
+func (d *driver) countRejected(ev *gossip.Event, rejected *gossip.Action) {
+	m := rejected.Packet.Message
+	switch {
+	case !d.isRebuilt(ev, rejected):
+		d.counts.Rejected++
+		d.countNeedless(m, -1)
+	case !d.core.IsForgery(m): // countReceivedPart has counted the parts of a forgery already
+		d.counts.Rejected++
 		d.countRebuilt(ev, rejected) // wire.PartTraffic keeps its parts, because a counter must not decrease
-		return
 	}
-	d.countNeedless(rejected.Packet.Message, -1)
 }
 
 // countNeedless counts copies of a message that the node did not need, because it already stores the message or does

@@ -174,8 +174,8 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.noteConflict(a)
 			d.countRebuilt(&ev, a)
 		case gossip.Reject:
-			d.noteRejected(a.Peer, a.Packet.Message)
-			d.undoReceived(&ev, a)
+			d.logRejected(a.Peer, a.Packet.Message)
+			d.countRejected(&ev, a)
 		case gossip.Notify:
 			d.noteMember(a)
 		case gossip.NewPeers:

@@ -2,7 +2,6 @@ package node
 
 import (
 	"maps"
-	"slices"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
@@ -25,7 +24,7 @@ type unusedCount struct {
 const minPruneAt = 1 << 16
 
 func newUnusedParts(protocol gossip.ProtocolInfo) unusedParts {
-	if !slices.ContainsFunc(protocol.Packets, (*gossip.PacketKind).CarriesPart) {
+	if !protocol.SendsParts() {
 		return unusedParts{}
 	}
 	return unusedParts{byTime: make(map[int64]unusedCount), pruneAt: minPruneAt}
@@ -57,6 +56,12 @@ func (u *unusedParts) add(key gossip.Key, copies float64, store *gossip.Store) {
 
 // countReceivedPart counts a part from a peer, before the core handles it.
 func (d *driver) countReceivedPart(p *gossip.Packet) {
+	if d.core.IsForgery(p.Message) {
+		d.traffic.Parts.Received++
+		d.traffic.Parts.RejectedCopies += p.Copies()
+		return
+	}
+
 	store := d.core.Store()
 	_, isStored := store.Find(p.Message.Key)
 	if !isStored && d.isOfOtherTopic(p.Message) {

@@ -171,10 +171,23 @@ func TestWhichPartsAreUnused(t *testing.T) {
 		assert.EqualValues(t, 1, r.core.Store().At(0).WithoutPath)
 	})
 	t.Run("a rejected text does not count", func(t *testing.T) {
-		r := newPartReceiver(t, partRelay{}, func(c *Config) { c.Signer = refusingSigner{} })
+		r := newPartReceiver(t, partRelay{}, func(c *Config) { c.Signer = fixedSigner{isValid: false} })
 		r.receiveThirds(hello, 5, 6, 7, 8)
 		r.expect(0, 1)
 		assert.Equal(t, &wire.Counts{Rejected: 1}, r.status().Counts)
+	})
+	t.Run("the parts of a forgery are rejected", func(t *testing.T) {
+		r := newPartReceiver(t, partRelay{}, func(c *Config) { c.Signer = fixedSigner{isValid: false} })
+		r.receiveThirds(relayFrom(1, "!for", 7), 5, 6, 7, 8)
+		r.expect(0, 0)
+		assert.InDelta(t, 4.0/3, r.status().CopiesRejected(), 1e-9)
+		assert.Zero(t, r.traffic.CopiesReceived())
+	})
+	t.Run("the origin has signed a text that looks forged", func(t *testing.T) {
+		r := newPartReceiver(t, partRelay{}, func(c *Config) { c.Signer = fixedSigner{isValid: true} })
+		r.receiveThirds(relayFrom(1, "!for", 7), 5, 6, 7, 8)
+		r.expect(1, 1)
+		assert.Zero(t, r.status().CopiesRejected())
 	})
 	t.Run("the store is full", func(t *testing.T) {
 		r := newPartReceiver(t, partRelay{}, func(c *Config) { c.StoreLimit = 1000 })
@@ -192,10 +205,13 @@ func TestWhichPartsAreUnused(t *testing.T) {
 	})
 }
 
-// refusingSigner finds no message authentic.
-type refusingSigner struct{ gossip.Signer }
+// fixedSigner has the same verdict for all messages.
+type fixedSigner struct {
+	gossip.Signer
+	isValid bool
+}
 
-func (refusingSigner) Verify(*gossip.Message) bool { return false }
+func (s fixedSigner) Verify(*gossip.Message) bool { return s.isValid }
 
 // A program with several protocols parses the packets of all of them.
 func TestThePartsOfAnotherProtocolAreIgnored(t *testing.T) {

@@ -13,10 +13,15 @@ func (c Config) checkSigner() error {
 	return nil
 }
 
-// noteRejected counts and logs a message without a valid signature. The text is not logged, because the sender
-// controls it. repeatCounter limits the number of log lines.
+// noteRejected counts and logs a message without a valid signature that the core has not seen.
 func (d *driver) noteRejected(from gossip.NodeID, m *gossip.Message) {
 	d.counts.Rejected++
+	d.logRejected(from, m)
+}
+
+// logRejected logs a message without a valid signature. The text is not logged, because the sender controls it.
+// repeatCounter limits the number of log lines.
+func (d *driver) logRejected(from gossip.NodeID, m *gossip.Message) {
 	d.cfg.Log.Warn("rejected a message without a valid signature", "peer", from, "origin", m.Origin,
 		"time_ns", m.Time, "has_signature", m.Signature != "")
 }
