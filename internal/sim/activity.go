@@ -16,8 +16,6 @@ type activeNodes struct {
 	endless bool
 	// givesUp means that the nodes are endless, but offer each message only for a limited time.
 	givesUp bool
-	// keepsParts means that a node may pass on parts of a message that it lacks.
-	keepsParts bool
 
 	active    []bool // whether each node is active; valid only if tracked
 	count     int    // the number of active nodes; 0 unless tracked
@@ -31,7 +29,6 @@ func (a *activeNodes) prepare(s *simulation) {
 		return
 	}
 
-	a.keepsParts = info.SendsParts()
 	a.endless = s.cfg.Protocol.Endless()
 	a.givesUp = s.cfg.Protocol.GivesUpAfter() > 0
 	_, hasCycles := s.cfg.Protocol.Interval()
@@ -65,6 +62,9 @@ func (s *simulation) isCheckDue() bool { return s.now >= s.active.nextCheck }
 // next check.
 func (s *simulation) stuck() bool {
 	s.scheduleCheck()
+	if s.mayStillRebuild() {
+		return false
+	}
 
 	if s.peers.isComplete {
 		if len(s.faults.active) == 0 && s.links.Loss < 1 {
@@ -122,13 +122,6 @@ func (s *simulation) hasGivenUp() bool {
 
 	hasWaited := s.now-s.lastDeliveryOrFault() >= int64(s.cfg.Protocol.GivesUpAfter())
 	return hasWaited && s.tally.copiesInFlight == 0 && !s.anyActive()
-}
-
-// mayStillRebuild reports whether nodes may hold enough parts of a message that none of them has. Only the protocol
-// knows its parts, so the run waits for idleRounds without a delivery or a fault.
-func (s *simulation) mayStillRebuild() bool {
-	idle := s.now - s.lastDeliveryOrFault()
-	return s.active.keepsParts && idle < idleRounds*int64(RoundLength(s.cfg.Protocol))
 }
 
 // lastDeliveryOrFault returns the time of the last delivery or fault. Call it only after all faults have happened.

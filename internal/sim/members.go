@@ -196,7 +196,7 @@ func (s *simulation) membersAreDone() bool {
 	if s.now-s.lastDeliveryOrFault() < timeout || s.timersWillSpread() || s.willDetect() || s.willMeetNewcomers() {
 		return false
 	}
-	awaitsRepair := !hasSpread && s.willRepair()
+	awaitsRepair := !hasSpread && (s.willRepair() || s.mayStillRebuild())
 	return !awaitsRepair && !s.mayStillRecover()
 }
 

@@ -31,6 +31,7 @@ type tally struct {
 	rejected      float64   // the number of copies that were not authentic; they do not count as arrived
 
 	details *details // nil unless the request needs them
+	parts   partProgress
 
 	copiesInFlight int      // the number of packets in flight that carry a message
 	offersInFlight int      // the number of packets in flight that announce messages; see also awaitsRequests
@@ -99,6 +100,7 @@ func (t *tally) prepare(s *simulation) {
 		countsChanged:     s.cfg.MeasuresChangedTexts(),
 		longSizes:         map[longText]int{},
 		details:           newDetails(s.cfg.Request, s.n, len(s.cfg.Messages)),
+		parts:             newPartProgress(s.cfg),
 	}
 
 	t.resetLoads()
@@ -253,6 +255,9 @@ func (t *tally) countLost(from uint32, p *gossip.Packet) {
 
 func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	t.addInFlight(p, -1)
+	if t.parts.received != nil && p.Kind.CarriesPart() {
+		t.notePart(to, p)
+	}
 	if !t.isCounted(to, p) {
 		return
 	}
