@@ -17,6 +17,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
 
+	r.IsReal = true
 	hasParts := slices.ContainsFunc(messages, func(m observe.Traced) bool { return m.HasParts })
 	if hasParts {
 		r.AddNotes("real nodes report only the part that completes a message, which is shown as its first copy")

@@ -29,5 +29,6 @@ func TestANodeOnThePathOfAPartNeedNotHaveTheMessage(t *testing.T) {
 	addTraced(&r, []observe.Traced{traced}, 0, time.Second)
 	assert.Equal(t, []int{0, 2}, r.Deliveries.Node)
 	assert.Equal(t, []int{0, 1, 2}, r.Deliveries.Routes[1].Path)
+	assert.True(t, r.IsReal, "or the page counts the few known parts as all packets")
 	assert.Contains(t, r.Note, "only the part that completes a message")
 }

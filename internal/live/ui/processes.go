@@ -29,7 +29,7 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
 
-	r := &recording.Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name, IsReal: true}
+	r := &recording.Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name}
 	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
 	if cfg.Protocol.HasMembership() {
 		r.AddNotes("they record how messages spread, but no probes or suspicions") // "they" are the real processes
