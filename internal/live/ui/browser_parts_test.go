@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"encoding/xml"
+	"os"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -29,6 +31,7 @@ func TestLongParts(t *testing.T) {
 		"a node collects parts":             collectParts,
 		"no node gets enough":               getTooFewParts,
 		"rings follow the paths of parts":   arrangeByParts,
+		"saved pictures show parts":         saveParts,
 		"a stem and a flood":                followAStem,
 		"the metrics are those of simulate": countParts,
 	} {
@@ -67,6 +70,17 @@ func getTooFewParts(p tab) {
 	assert.Contains(p, shownTexts(p, "#legend .marks li"), "unused part")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "not reached\nhas 1 part of the message (2 needed)", p.text("#node p"))
+}
+
+func saveParts(p tab) {
+	p.open(ringOfShards + "&diagram=on&at=15000")
+	for button, file := range map[string]string{"#save-picture": "gossip.svg", "#save-diagram": "gossip-sequence.svg"} {
+		svg, err := os.ReadFile(save(p, button, file))
+		require.NoError(p, err)
+		require.NoError(p, xml.Unmarshal(svg, new(struct{})))
+		assert.Contains(p, string(svg), "SHARD", file)
+		assert.NotRegexp(p, "NaN|undefined", string(svg), file)
+	}
 }
 
 // Node 2 lacks the message when it forwards the parts, so all three other nodes are branches of the origin.
