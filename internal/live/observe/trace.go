@@ -161,6 +161,16 @@ func askByID(ctx context.Context, network *cluster.Network, node int,
 	})
 }
 
+// UnusedParts asks a node for Node.UnusedParts of the message with an ID. Unlike Trace, it works even if no node has
+// the message.
+func UnusedParts(ctx context.Context, network *cluster.Network, node int, id string) (copies float64, _ error) {
+	reply, err := askByID(ctx, network, node, id, func(text string) string { return text })
+	for _, parts := range reply.Parts {
+		copies += parts.Unused
+	}
+	return copies, err
+}
+
 // newTraced finds the message in the replies, and summarizes how it spread.
 func newTraced(query string, replies []reply[wire.TraceReply], dead []int,
 	clocks *cluster.Clocks) (Traced, error) {

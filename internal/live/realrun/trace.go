@@ -38,7 +38,7 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 	for _, reply := range accepted {
 		message, err := observe.Trace(ctx, p.running, reply.ID)
 		if problem.KindOf(err) == problem.NoSuchNode && len(p.Faults) > 0 { // no node has the message
-			message, err = p.traceOfLost(reply)
+			message, err = p.traceOfLost(ctx, reply)
 		}
 		if err != nil {
 			return nil, err
@@ -77,7 +77,7 @@ func (p *processes) resumePaused(ctx context.Context) (resumed bool, err error) 
 }
 
 // traceOfLost returns the trace of a message whose holders have all crashed.
-func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error) {
+func (p *processes) traceOfLost(ctx context.Context, accepted wire.PostReply) (observe.Traced, error) {
 	messageText, acceptedNS, err := gossip.ParseID(accepted.ID)
 	if err != nil {
 		return observe.Traced{}, fmt.Errorf("invalid reply from node %d: %w", accepted.Node, err)
@@ -85,9 +85,18 @@ func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error)
 
 	var live []observe.Node
 	for _, node := range p.nodes {
-		if p.running.Alive(node.ID) {
-			live = append(live, observe.Node{ID: node.ID, IsOutsider: !p.Subscribes(node.ID)})
+		if !p.running.Alive(node.ID) {
+			continue
 		}
+
+		lacking := observe.Node{ID: node.ID, IsOutsider: !p.Subscribes(node.ID)}
+		if p.Protocol.Info().SendsParts() {
+			lacking.UnusedParts, err = observe.UnusedParts(ctx, p.running, node.ID, accepted.ID)
+			if err != nil {
+				return observe.Traced{}, fmt.Errorf("ask node %d for its parts: %w", node.ID, err)
+			}
+		}
+		live = append(live, lacking)
 	}
 	return observe.Traced{
 		ID:         accepted.ID,

@@ -27,12 +27,16 @@ func TestLongParts(t *testing.T) {
 	r.output(t, "go mod init example.com/parity && go mod edit -replace gossip=../gossip && go mod tidy && go build")
 
 	t.Run("real nodes rebuild a signed megabyte", func(t *testing.T) { rebuildMegabyte(t, r) })
-	for _, settings := range []string{
-		"-n 6 --messages 2",
-		"-n 6 --param parts=2", // no node gets enough parts
-		"-n 6 --fault 'drop 2'",
+	const counts = "coverage,traffic,duplicates,payload_messages"
+	for settings, metrics := range map[string]string{
+		"-n 6 --messages 2":     counts,
+		"-n 6 --param parts=2":  counts, // no node gets enough parts
+		"-n 6 --fault 'drop 2'": counts,
+
+		"-n 6 --fault 'corrupt 2' --fault 'drop 6' --signed": "coverage,rejected,duplicates",
+		"-n 6 --param parts=2 --fault 'crash 1 at 1s'":       "coverage,duplicates", // no node has the message
 	} {
-		t.Run("run agrees with simulate "+settings, func(t *testing.T) { compareParts(t, r, settings) })
+		t.Run("run agrees with simulate "+settings, func(t *testing.T) { compareParts(t, r, settings, metrics) })
 	}
 }
 
@@ -69,9 +73,8 @@ func rebuildMegabyte(t *testing.T, r *reader) {
 	assert.Equal(t, wire.PartTraffic{Received: 32, ReceivedCopies: 1}, traffic.Parts)
 }
 
-func compareParts(t *testing.T, r *reader, settings string) {
+func compareParts(t *testing.T, r *reader, settings, metrics string) {
 	require.NoError(t, os.WriteFile(filepath.Join(r.dir, "ring.toml"), []byte(`topology = "circular"`), 0o600))
-	const metrics = "coverage,traffic,duplicates,payload_messages"
 	means := func(command string) (values []float64) {
 		out := r.output(t, "./parity "+command+" ring.toml --protocol parity --runs 1 -o csv --metrics "+metrics+
 			" "+settings)
@@ -85,6 +88,6 @@ func compareParts(t *testing.T, r *reader, settings string) {
 	}
 
 	simulated := means("simulate --scenario")
-	require.Len(t, simulated, 4)
-	assert.InEpsilonSlice(t, simulated, means("run"), 1e-9)
+	require.Len(t, simulated, len(strings.Split(metrics, ",")))
+	assert.InDeltaSlice(t, simulated, means("run"), 1e-9)
 }
