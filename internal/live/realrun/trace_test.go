@@ -15,6 +15,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -29,7 +30,9 @@ func metricsWithFaults(t *testing.T, before, after fault.Change) map[string]floa
 	ctx := testenv.Patience(t)
 	graph, err := topology.Generate(topology.Spec{Kind: topology.Line, N: 3})
 	require.NoError(t, err)
-	p := processes{Config: sim.Config{Graph: graph, Faults: fault.Timeline{before, after}}}
+	protocol, err := catalog.NewProtocol("dedup", nil)
+	require.NoError(t, err)
+	p := processes{Config: sim.Config{Graph: graph, Protocol: protocol, Faults: fault.Timeline{before, after}}}
 	stateDir := cluster.StateDir{Path: t.TempDir() + "/state", Executable: testenv.Program(t)}
 	p.running, err = stateDir.Start(ctx,
 		cluster.StartOptions{Network: "test", Graph: graph, Protocol: "dedup", EndWithParent: true})
