@@ -64,6 +64,9 @@
 // recovered from the faults and the messages have spread: as in case 3 for such a protocol, or else at full coverage.
 // It also ends after 100 periods, and at least 100 s, without a delivery or a fault.
 //
+// Nodes may rebuild a message from each other's parts. So a run that would give up for lack of a node with the message
+// goes on until no node has got a new part for 64 intervals.
+//
 // # Synchronous rounds
 //
 // With --synchronous, each round has these steps:

@@ -10,7 +10,8 @@ import "gossip/internal/base/private"
 // traffic, duplicates and rmr. Like a copy, a part has its own path, and only subscribers of its topic receive it.
 //
 // The fault drop withholds parts, and the fault corrupt turns each into a part of the forged text. Parts of different
-// texts never mix, but a protocol cannot tell them apart. A signature is checked when the message is rebuilt.
+// texts never mix, but a protocol cannot tell them apart. A signature is checked only when the message is rebuilt. So
+// even with --signed, a protocol that keeps one part for each index may keep a forged one, and discard the genuine one.
 type Part interface {
 	// Key identifies the message.
 	Key() Key

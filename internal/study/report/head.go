@@ -141,7 +141,7 @@ func (r *Report) addRunRows(t *text.Table, shown []string) {
 	t.Row("ended", r.endsText())
 }
 
-// countedRow says which nodes the shown metrics count, or returns "" if they leave none out. An observer gets all nodes.
+// countedRow says which nodes the shown metrics count, or returns "" if they leave none out.
 func (r *Report) countedRow(shown []string) string {
 	isObserved := func(name string) bool { return scenario.MetricNamed(name).IsObserved() }
 	others := slices.DeleteFunc(slices.Clone(shown), isObserved)

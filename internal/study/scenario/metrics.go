@@ -118,7 +118,7 @@ func lookupMetric(name string) (sim.Metric, error) {
 	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
 }
 
-// usersMetricsCalled returns the full names of the metrics that a user has declared with a name, which lacks the prefix.
+// usersMetricsCalled returns the full names of the metrics that a user has declared with this short name.
 func usersMetricsCalled(declared string) (full []string) {
 	for _, m := range sim.Metrics() {
 		_, owner, _ := strings.Cut(m.Owner(), " ") // "swarm" of "protocol swarm"
