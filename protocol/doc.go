@@ -45,8 +45,8 @@
 //
 // # When a run ends
 //
-// A simulated run ends at the latest at --until. With --messages 0 it lasts until then, so that a protocol can be
-// measured by its own packets. Otherwise the first of these cases that fits the protocol decides:
+// A simulated run ends at the latest at --until. With both --until and --messages 0 it lasts that long, so that a
+// protocol can be measured by its own packets. Otherwise the first of these cases that fits the protocol decides:
 //
 //  1. Setup.Endless and Setup.GivesUpAfter: nodes cannot tell when they are done, and offer a message for a limited
 //     time. The run ends at full coverage, or once no node is Active, no copy or part is in flight, and GivesUpAfter
