@@ -60,9 +60,9 @@
 //  4. None of these: the protocol only reacts. The run ends when no packet is in flight and no timer is set.
 //     Behavior.Active is not needed.
 //
-// A membership never rests. A run over it lasts until --until if that is given. Otherwise it ends when the overlay has
-// recovered from the faults and the messages have spread: as in case 3 for such a protocol, or else at full coverage.
-// It also ends after 100 periods, and at least 100 s, without a delivery or a fault.
+// A membership never becomes idle. A run over it lasts until --until if that is given. Otherwise it ends when the
+// overlay has recovered from the faults and the messages have spread: as in case 3 for such a protocol, or else at full
+// coverage. It also ends after 100 periods, and at least 100 s, without a delivery or a fault.
 //
 // Nodes may rebuild a message from each other's parts. So a run that would give up for lack of a node with the message
 // goes on until no node has got a new part for 64 intervals.

@@ -41,9 +41,8 @@ type Network interface {
 	// The Oracle only reads: Contacts, and the methods that send or change something, end the command with an error.
 	// Its Peers are those that the membership currently provides, and may include nodes that are down.
 	//
-	// The Rand of the Oracle depends only on the seed of the run and on the ID of the node, and starts anew each time
-	// that the node is yielded. So node.Rand().Float64() < 0.1 selects the same nodes for every metric, moment and
-	// protocol.
+	// The Rand of the Oracle is reseeded each time that the node is yielded, from the seed of the run and the ID of the
+	// node. So node.Rand().Float64() < 0.1 selects the same nodes for every metric, moment and protocol.
 	Nodes() iter.Seq2[Oracle, Behavior]
 
 	// Messages returns the messages that their origins have accepted so far, in the order of the workload, and without

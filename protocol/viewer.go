@@ -8,9 +8,9 @@ package protocol
 // first contacts: the node's neighbors in the topology, the seeds if the node joins later, or all nodes if it restarts.
 // Env.Contacts draws from them.
 //
-// A node may send to the nodes that it has heard of since its start, and may have them in its view. These are its first
-// contacts, the senders of the membership's packets, and every [NodeID] in the bodies of these packets that the sender
-// had heard of. Real nodes send the addresses along, and keep them. An ID of another type, such as int, has no address.
+// A node may send to the nodes whose addresses it has learned since its start, and may have them in its view. These are
+// its first contacts, the senders of the membership's packets, and every [NodeID] in the bodies of these packets whose
+// address the sender knew. Real nodes send the addresses along. An ID of another type, such as int, has no address.
 // The ID 0 may occur in a body, and must not enter the view.
 //
 // A body may have at most 1 MiB. Real nodes send a packet that exceeds a datagram over TCP.
@@ -18,8 +18,8 @@ package protocol
 // If the membership is Periodic, views may be one-sided, and only Periodic protocols run over it. Its packets are
 // datagrams, which can be lost without notice. Otherwise views must become mutual, and all protocols run over it. Its
 // packets then arrive in order (except with --datagrams), and the links to the view stay open. The protocol gets WentUp
-// when a node enters the view, and WasReset when it leaves. A protocol that is not Periodic hears only the nodes of the
-// view, so add a node only in the event in which you tell it, or in which it tells you.
+// when a node enters the view, and WasReset when it leaves. A protocol that is not Periodic receives packets only from
+// the view. So add a node only in the event that sends it a packet about the new link, or that receives one from it.
 //
 // LinkChanged is called with WentDown if the link to any node breaks, or cannot be opened. The next packet to that node
 // tries a new link. If that node stays in the view, the protocol gets WentUp with its next packet of the membership. A

@@ -16,7 +16,7 @@ type memberGuard struct {
 	name string // the name of the membership
 
 	stride int     // every stride-th node is watched
-	heard  []idSet // the nodes whose addresses each watched node would have as a real node
+	known  []idSet // the nodes whose addresses each watched node would have as a real node
 
 	named  []gossip.NodeID // the buffer of noteNamed
 	others []gossip.Action // the buffer of checkStep
@@ -55,7 +55,7 @@ func newMemberGuard(s *simulation) *memberGuard {
 		sim:    s,
 		name:   cfg.Protocol.Membership().Name,
 		stride: (s.n + maxWatchedNodes - 1) / maxWatchedNodes,
-		heard:  make([]idSet, maxWatchedNodes),
+		known:  make([]idSet, maxWatchedNodes),
 	}
 
 	// If packets can be lost, reordered or held up, one-sided links are a result, which the metric one_sided reports.
@@ -73,29 +73,29 @@ func (g *memberGuard) errorf(format string, args ...any) *problem.Error {
 	return &problem.Error{Text: "membership " + g.name + " " + fmt.Sprintf(format, args...)}
 }
 
-// heardBy returns the nodes that a node has heard of, or nil if it is not watched.
-func (g *memberGuard) heardBy(id gossip.NodeID) *idSet {
+// knownTo returns the nodes whose addresses a node has learned, or nil if that node is not watched.
+func (g *memberGuard) knownTo(id gossip.NodeID) *idSet {
 	i := int(id - 1)
 	if i%g.stride != 0 {
 		return nil
 	}
-	return &g.heard[i/g.stride]
+	return &g.known[i/g.stride]
 }
 
-// hasHeardOf reports whether a node would have the address of another. It is true for a node that is not watched.
-func (g *memberGuard) hasHeardOf(node, other gossip.NodeID) bool {
-	heard := g.heardBy(node)
-	return heard == nil || node == other || heard.has(int(other))
+// hasAddress reports whether a node would have the address of another. It is true for a node that is not watched.
+func (g *memberGuard) hasAddress(node, other gossip.NodeID) bool {
+	known := g.knownTo(node)
+	return known == nil || node == other || known.has(int(other))
 }
 
 // noteContacts records the first contacts of a node that starts.
 func (g *memberGuard) noteContacts(id gossip.NodeID, contacts gossip.Peers) {
-	heard := g.heardBy(id)
-	if heard == nil {
+	known := g.knownTo(id)
+	if known == nil {
 		return
 	}
 	for k := range contacts.Len() {
-		heard.add(int(contacts.At(k)))
+		known.add(int(contacts.At(k)))
 	}
 }
 
@@ -156,22 +156,22 @@ func (g *memberGuard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) erro
 		return situationalError{g.errorf("sends a packet of kind %s from node %d to the ID %d, which is no other node",
 			p.Kind, from, to).WithHint("IDs start at 1; skip e.ID() and empty slots when you choose a receiver")}
 	}
-	if !g.hasHeardOf(from, to) {
+	if !g.hasAddress(from, to) {
 		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, without its address",
 			p.Kind, from, to).WithHint(addressHint)}
 	}
 
-	if heard := g.heardBy(to); heard != nil {
-		if err := g.noteNamed(heard, from, p); err != nil {
+	if known := g.knownTo(to); known != nil {
+		if err := g.noteNamed(known, from, p); err != nil {
 			return err
 		}
 	}
 	return g.sim.guard.checkContent(p)
 }
 
-// noteNamed adds to heard the nodes whose addresses a packet brings. It refuses a body that a real node would refuse.
-func (g *memberGuard) noteNamed(heard *idSet, from gossip.NodeID, p *gossip.Packet) error {
-	heard.add(int(from))
+// noteNamed adds to known the nodes whose addresses a packet brings. It refuses a body that a real node would refuse.
+func (g *memberGuard) noteNamed(known *idSet, from gossip.NodeID, p *gossip.Packet) error {
+	known.add(int(from))
 	if p.Kind.AppendIDs == nil {
 		return nil
 	}
@@ -182,8 +182,8 @@ func (g *memberGuard) noteNamed(heard *idSet, from gossip.NodeID, p *gossip.Pack
 			return situationalError{g.errorf("sends a packet of kind %s whose body has the ID %d, which no node has",
 				p.Kind, id).WithHint("use 0 for no node, and another type than protocol.NodeID for other numbers")}
 		}
-		if g.hasHeardOf(from, id) {
-			heard.add(int(id))
+		if g.hasAddress(from, id) {
+			known.add(int(id))
 		}
 	}
 	return nil
@@ -191,13 +191,13 @@ func (g *memberGuard) noteNamed(heard *idSet, from gossip.NodeID, p *gossip.Pack
 
 // checkView refuses a view with a node that a real node could not address.
 func (g *memberGuard) checkView(id gossip.NodeID) error {
-	if g.heardBy(id) == nil {
+	if g.knownTo(id) == nil {
 		return nil
 	}
 
 	peers := g.sim.nodes[id-1].Peers()
 	for k := range peers.Len() {
-		if !g.hasHeardOf(id, peers.At(k)) {
+		if !g.hasAddress(id, peers.At(k)) {
 			return situationalError{g.errorf("puts node %d into the view of node %d, without its address",
 				peers.At(k), id).WithHint(addressHint)}
 		}
@@ -206,7 +206,7 @@ func (g *memberGuard) checkView(id gossip.NodeID) error {
 }
 
 // checkPace counts the actions of the membership in a step of the node with index i. It returns an error if they show
-// that the run would never end. A membership never rests, so the signs are how often and how much its nodes act.
+// that the run would never end. A membership is never idle, so the signs are how often and how much its nodes act.
 func (g *memberGuard) checkPace(i uint32, actions int) error {
 	s, pace := g.sim, &g.pace
 	now := s.clock()
@@ -231,7 +231,8 @@ func (g *memberGuard) checkPace(i uint32, actions int) error {
 		return g.errorf("never lets time pass: node %d keeps acting at one instant", i+1).
 			WithHint("set timers later than e.Now(), and in LinkChanged do not send to the same node again")
 	case pace.actions > maxActions:
-		return g.errorf("never rests: its packets or timers multiply, to %d per node in one period", maxActions/s.n).
+		return g.errorf("does too much work: its packets or timers multiply, to %d per node in one period",
+			maxActions/s.n).
 			WithHint("set timers later than e.Now(), do not answer an answer, and limit the hops of a forwarded packet")
 	}
 	return nil

@@ -110,7 +110,7 @@ func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) in
 	return report.Code
 }
 
-// warnOfPanic warns if a node has ended because a user's protocol has panicked. It does nothing unless the command has
+// warnOfPanic warns if a node has ended because a user's code has panicked. It does nothing unless the command has
 // opened the network.
 func (c *cli) warnOfPanic() {
 	if !c.hasOpened.Load() || !catalog.HasAdded() {
