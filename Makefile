@@ -38,9 +38,11 @@ PORTABLE_PACKAGES = $(patsubst %,./internal/%/...,sim plugin study web core file
 OTHER_PACKAGES = $(filter-out $(shell $(GO) list $(PORTABLE_PACKAGES)),$(shell $(GO) list ./...))
 
 # The packages whose tests wait longest start first, so that the others compute meanwhile.
-WAITING_PACKAGES = ./cmd/gossip/cli ./internal/test/e2e ./internal/live/ui
+E2E_PACKAGE = ./internal/test/e2e
+WAITING_PACKAGES = ./cmd/gossip/cli $(E2E_PACKAGE) ./internal/live/ui
 
-WITH_LONG_TESTS = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./protocol ./scripts ./topology)))
+LONG_TEST_FILES = $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./protocol ./scripts ./topology)
+WITH_LONG_TESTS = $(patsubst %/,%,$(sort $(dir $(LONG_TEST_FILES))))
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
@@ -76,9 +78,12 @@ test-processes:
 test-portable:
 	@nice -n 19 env $(GO_TEST) $(if $(COUNT),-count=$(COUNT)) -short $(PORTABLE_PACKAGES)
 
+# go test gives each package ten minutes, including the time that it waits for a core. The end-to-end package
+# builds programs and runs the manual, which keeps two cores busy for half of that time, so it runs alone.
 .PHONY: test-long
 test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
-	$(TEST) -run '^TestLong' $(WAITING_PACKAGES) ./internal/sim $(WITH_LONG_TESTS)
+	$(TEST) -run '^TestLong' $(E2E_PACKAGE)
+	$(TEST) -run '^TestLong' $(filter-out $(E2E_PACKAGE),$(WAITING_PACKAGES) ./internal/sim $(WITH_LONG_TESTS))
 
 .PHONY: race
 race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
@@ -116,7 +121,7 @@ site: ## write the web UI as a static site into SITE (site), with the lessons in
 
 .PHONY: e2e
 e2e: build ## run the tests with real processes only, the long ones too
-	$(TEST) ./cmd/gossip/cli ./internal/test/e2e ./internal/cluster/... ./internal/real/proc ./internal/real/node
+	$(TEST) ./cmd/gossip/cli $(E2E_PACKAGE) ./internal/cluster/... ./internal/real/proc ./internal/real/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
