@@ -37,8 +37,9 @@ TEST = GOSSIP_TEST_PROGRAM='$(abspath $(BIN))/gossip' $(GO_TEST) -count=1
 PORTABLE_PACKAGES = $(patsubst %,./internal/%/...,sim plugin study web core files model base) ./topology/...
 OTHER_PACKAGES = $(filter-out $(shell $(GO) list $(PORTABLE_PACKAGES)),$(shell $(GO) list ./...))
 
-# The packages whose tests wait longest start first, so that the others compute meanwhile.
 E2E_PACKAGE = ./internal/test/e2e
+
+# The packages whose tests wait longest start first, so that the others compute meanwhile.
 WAITING_PACKAGES = ./cmd/gossip/cli $(E2E_PACKAGE) ./internal/live/ui
 
 LONG_TEST_FILES = $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./protocol ./scripts ./topology)
@@ -121,7 +122,8 @@ site: ## write the web UI as a static site into SITE (site), with the lessons in
 
 .PHONY: e2e
 e2e: build ## run the tests with real processes only, the long ones too
-	$(TEST) ./cmd/gossip/cli $(E2E_PACKAGE) ./internal/cluster/... ./internal/real/proc ./internal/real/node
+	$(TEST) $(E2E_PACKAGE)
+	$(TEST) ./cmd/gossip/cli ./internal/cluster/... ./internal/real/proc ./internal/real/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
