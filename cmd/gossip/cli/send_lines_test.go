@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -138,9 +139,9 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 		defer v.Close()
 		return sent.Wait(testenv.Patience(t), v, from)
 	}
-	result, err := wait(time.Second)
+	result, err := wait(3 * time.Second)
 	require.ErrorContains(t, err,
-		"reached only 1 of 2 nodes (50%) within 1s, but the goal was 100%: node 2 lacks some of the messages")
+		"reached only 1 of 2 nodes (50%) within 3s, but the goal was 100%: node 2 lacks some of the messages")
 	assert.Equal(t, exitGoal, diagnose(err).Code)
 	assert.Equal(t, 1, result.Reached)
 
@@ -152,24 +153,57 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	assert.NotNil(t, result.TookMS)
 }
 
-// A wait says how far it is, on a terminal only.
+// interruptingWriter keeps what is written, and interrupts the command that writes the awaited text.
+type interruptingWriter struct {
+	out       io.Writer
+	awaited   string
+	interrupt func()
+}
+
+func (w interruptingWriter) Write(p []byte) (int, error) {
+	if string(p) == w.awaited {
+		w.interrupt()
+	}
+	return w.out.Write(p)
+}
+
+// On a terminal, a wait says how far it is, and erases that line before an error. The wait lasts until the line has
+// appeared, however late node 1 replies.
 func TestWaitShowsProgress(t *testing.T) {
 	t.Parallel()
+	const erase = "\r\x1b[K"
+	const progress = "reached 1 of 2 nodes"
 	c, _ := startSilent(t)
-	for _, terminal := range []bool{true, false} {
-		for _, text := range []string{"hello", "-"} {
-			s := newTestStreams(nil)
-			s.in, s.errTerminal = strings.NewReader("one\ntwo\n"), terminal
-			code := runProgram([]string{"send-message", "1", text, "--wait", "--timeout", "500ms",
-				"-N", c.network, "--state-dir", c.stateDir}, s.streams)
-			assert.Equal(t, exitGoal, code)
-			const erase = "\r\x1b[K"
-			if terminal {
-				assert.Contains(t, s.stderr.String(), erase+"reached 1 of 2 nodes"+erase)
-			} else {
-				assert.NotContains(t, s.stderr.String(), "reached 1 of")
-			}
-			assert.Regexp(t, `(^|\x1b\[K)error: reached only 1 of 2 nodes \(50%\)`, s.stderr.String())
-		}
+
+	for _, text := range []string{"hello", "-"} {
+		ctx, interrupt := context.WithCancel(testenv.Patience(t))
+		s := newTestStreams(nil)
+		s.in = strings.NewReader("one\ntwo\n")
+		s.err = interruptingWriter{out: s.stderr, awaited: progress, interrupt: interrupt}
+		s.errTerminal = true
+
+		code := runCommandLine(ctx, []string{"send-message", "1", text, "--wait", "--timeout", "10m",
+			"-N", c.network, "--state-dir", c.stateDir}, s.streams)
+		interrupt()
+
+		assert.Equal(t, exitInterrupted, code)
+		assert.Contains(t, s.stderr.String(), erase+progress+erase+"error: interrupted")
+	}
+}
+
+// Without a terminal, a wait that outlasts the interval of progress writes only its error.
+func TestWaitShowsNoProgressInAFile(t *testing.T) {
+	t.Parallel()
+	c, _ := startSilent(t)
+
+	for _, text := range []string{"hello", "-"} {
+		s := newTestStreams(nil)
+		s.in = strings.NewReader("one\ntwo\n")
+
+		code := runProgram([]string{"send-message", "1", text, "--wait", "--timeout", "500ms",
+			"-N", c.network, "--state-dir", c.stateDir}, s.streams)
+
+		assert.Equal(t, exitGoal, code)
+		assert.Regexp(t, `^error: reached only .*\nhint: .*\n$`, s.stderr.String())
 	}
 }
