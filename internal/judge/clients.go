@@ -248,8 +248,6 @@ func (h *host) expire(c *client, r *request) {
 	// End the run if a mistake in the output of the process explains the missing reply.
 	if r.nearMiss != nil {
 		h.fail(r.nearMiss)
-	} else if !r.isDisturbed && !c.node.isPaused() {
-		h.fail(in.explainUnfinished(timeout)) // does nothing if the error is nil
 	}
 
 	// Keep the request, so that examine can look for the cause of the silence after the run.

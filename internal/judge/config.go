@@ -38,9 +38,9 @@ type Config struct {
 	Recovery time.Duration // the longest time from the end of the last request and fault to the final reads
 
 	// Patience, unless nil, replaces the fixed limit Recovery. The recovery reads all nodes in rounds, and calls
-	// Patience after each round whose reads are incomplete. The argument stall is the time since the last round that
-	// made progress. The result is the longest stall to allow: the final reads begin when a stall lasts that long.
-	Patience func(stall time.Duration) time.Duration
+	// Patience after each round whose reads are incomplete. The result is the longest stall to allow: the final reads
+	// begin when a stall lasts that long.
+	Patience func(Stall) time.Duration
 
 	Timeout time.Duration // how long a client waits for a reply
 

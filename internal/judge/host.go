@@ -42,15 +42,16 @@ type host struct {
 	goal    func() bool   // the condition that await waits for; nil if there is none
 	reached chan struct{} // gets a value when the goal is reached or err is set
 	err     error         // the first error, which ends the run
+	hasExit bool          // err says that a process has ended
 	isOver  bool          // the run has finished, so events and messages are ignored
 
-	nodes        []*node
-	leaving      []*instance // the processes that shutDown has detached from their nodes; stop kills them too
-	setup        setup
-	clients      clients
-	network      network
-	recoveryTook time.Duration // the time from the start of the recovery to the final reads
-	history      history.History
+	nodes    []*node
+	leaving  []*instance // the processes that shutDown has detached from their nodes; stop kills them too
+	setup    setup
+	clients  clients
+	network  network
+	recovery recovery
+	history  history.History
 }
 
 // Run judges a program. It returns an error if the config is invalid, if the program breaks the protocol, or if
@@ -72,8 +73,9 @@ func (h *host) run(ctx context.Context) error {
 	h.measureLoad()
 
 	// If a process has left a request unanswered, examine may find the cause, which is then reported instead of err.
+	// On a busy machine, a correct process can show the same signs, so it is not examined.
 	silent := h.finish()
-	if silent != nil && ctx.Err() == nil {
+	if silent != nil && ctx.Err() == nil && !h.wasLatelyBusy(h.timeoutOf(silent.unanswered)) {
 		err = cmp.Or(h.examine(ctx, silent), err)
 	}
 	h.stop()
@@ -81,7 +83,7 @@ func (h *host) run(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	return h.blameLoad(addLogTail(err), silent)
+	return h.blameLoad(addLogTail(err))
 }
 
 // newHost returns a host that is ready to run. The config must be valid.

@@ -22,6 +22,13 @@ const (
 	overloadedFraction = 0.5
 	minLostTime        = time.Second
 
+	// An error can blame the program for being late only if at most this fraction of the time before it was lost. It is
+	// lower than overloadedFraction, because an error comes from a single missed deadline.
+	busyFraction = 0.25
+
+	// A reply is prompt if it takes at most the recovery time divided by promptDivisor.
+	promptDivisor = 20
+
 	// minDistortion is how much the load must distort a figure, as a fraction, before it can excuse a missed limit.
 	minDistortion = 0.1
 
@@ -90,11 +97,27 @@ func (h *host) lostFractions(from, to time.Duration) (lost, late float64) {
 	return min(lost, 1), min(late, 1)
 }
 
-// wasOverloaded reports whether so much of a period was lost that even a correct program may have run out of time.
-func (h *host) wasOverloaded(from, to time.Duration) bool {
+// hasLost reports whether more than a fraction of a period was lost, and at least minLostTime.
+func (h *host) hasLost(fraction float64, from, to time.Duration) bool {
 	lost, _ := h.lostFractions(from, to)
 	lostTime := lost * float64(to-from)
-	return lost > overloadedFraction && lostTime >= float64(minLostTime)
+	return lost > fraction && lostTime >= float64(minLostTime)
+}
+
+// wasOverloaded reports whether so much of a period was lost that even a correct program may have run out of time.
+func (h *host) wasOverloaded(from, to time.Duration) bool {
+	return h.hasLost(overloadedFraction, from, to)
+}
+
+// lately returns the period of a given length that ends now, on the clock of h.elapsed.
+func (h *host) lately(length time.Duration) (from, to time.Duration) {
+	return max(h.now-length, 0) - h.workloadAt, h.elapsed()
+}
+
+// wasLatelyBusy reports whether the load may have made a process miss a deadline in the period that ends now.
+func (h *host) wasLatelyBusy(length time.Duration) bool {
+	from, to := h.lately(length)
+	return h.hasLost(busyFraction, from, to)
 }
 
 // describeLostTime says how much of a period was lost.
@@ -104,26 +127,28 @@ func (h *host) describeLostTime(period string, from, to time.Duration) string {
 		100*lost, period)
 }
 
-// blameLoad turns the error of a run into an inconclusive one if the load may have caused it. Two kinds of error
-// qualify: a process left a request unanswered, or the backlog overflowed although the nodes sent only a moderate
-// number of messages per operation. The argument silent is the process that did not answer, or nil.
-func (h *host) blameLoad(err error, silent *instance) error {
+// blameLoad turns the error of a run into an inconclusive one if the load may have caused it. Three kinds of error
+// qualify:
+//   - A process did not answer during its setup.
+//   - The backlog overflowed, although the nodes sent only a moderate number of messages per operation.
+//   - A process exited while replies were slow. Many programs exit when a call of their own times out.
+func (h *host) blameLoad(err error) error {
 	if err == nil {
 		return nil
 	}
-	isModerateOverflow := h.network.hasOverflowed && h.network.packets <= manyMessages*len(h.history.Operations)
-	if silent == nil && !isModerateOverflow {
-		return err
-	}
 
 	// Only the load shortly before the error matters, so examine a period that is as long as the timeout.
-	timeout := h.cfg.Timeout
-	if silent != nil {
-		timeout = h.timeoutOf(silent.unanswered)
+	timeout := min(h.cfg.Timeout, DefaultConfig().Timeout)
+	isSetupSilent := h.setup.silent != nil
+	if isSetupSilent {
+		timeout = h.cfg.InitTimeout
 	}
-	from := max(h.now-timeout, 0) - h.workloadAt // on the clock of h.elapsed
-	to := h.elapsed()
-	if !h.wasOverloaded(from, to) {
+	from, to := h.lately(timeout)
+
+	isModerateOverflow := h.network.hasOverflowed && float64(h.network.packets) <= manyMessages*h.operationsDue()
+	isExitWhileSlow := h.hasExit && h.hadSlowReplySince(from)
+	dependsOnTime := isSetupSilent || isModerateOverflow || isExitWhileSlow
+	if !dependsOnTime || !h.wasLatelyBusy(timeout) {
 		return err
 	}
 
@@ -133,6 +158,23 @@ func (h *host) blameLoad(err error, silent *instance) error {
 		Text: "the run is inconclusive, because " + overload + "\n" + err.Error(),
 		Hint: LoadHint,
 	}
+}
+
+// operationsDue returns how many operations the clients would have begun by now if every reply had been prompt.
+func (h *host) operationsDue() float64 {
+	return h.cfg.Rate * min(h.elapsed(), h.cfg.Duration).Seconds()
+}
+
+// hadSlowReplySince reports whether a client has waited long for a reply since a time, without a fault as the cause.
+func (h *host) hadSlowReplySince(from time.Duration) bool {
+	slow := DefaultConfig().Recovery / promptDivisor
+	return slices.ContainsFunc(h.history.Operations, func(op *history.Operation) bool {
+		end := op.EndedAt
+		if op.Outcome == history.Open {
+			end = h.elapsed()
+		}
+		return !op.IsDisturbed && end >= from && end-op.BeganAt > slow
+	})
 }
 
 // weighLoad warns of a high load. It reports whether the run has problems and the load may have caused all of them.
@@ -159,21 +201,28 @@ func (h *host) weighLoad(r *Result) (isInconclusive bool) {
 
 // findExcuse describes the load that may have caused a problem, or returns "".
 func (h *host) findExcuse(r *Result, p verdict.Problem) string {
-	if !p.Kind.DependsOnTime() {
+	if !p.DependsOnTime() {
 		return ""
 	}
 	if p.Kind == verdict.LimitMissed {
 		return h.findExcuseForLimits(r)
 	}
 
-	// An overloaded recovery excuses every problem that is left here. With Config.Patience, the recovery can last
-	// longer than Config.Recovery. Only the last Config.Recovery before the final reads is then examined.
+	// The nodes had their chance if they were responsive and made no progress. Only a request that failed earlier can
+	// then excuse a problem: the lack of any success.
+	hadChance := h.hasStalledWhileResponsive()
+	if hadChance && p.Kind != verdict.NoSuccess {
+		return ""
+	}
+
+	// With Config.Patience, the recovery can last longer than Config.Recovery. Only the last Config.Recovery before the
+	// final reads is then examined.
 	finalAt := h.elapsed()
 	if i := slices.IndexFunc(h.history.Operations, isFinalRead); i >= 0 {
 		finalAt = h.history.Operations[i].BeganAt
 	}
-	recoveryAt := finalAt - min(h.recoveryTook, h.cfg.Recovery)
-	if h.wasOverloaded(recoveryAt, finalAt) {
+	recoveryAt := finalAt - min(h.recovery.took(), h.cfg.Recovery)
+	if !hadChance && h.wasOverloaded(recoveryAt, finalAt) {
 		return h.describeLostTime("the recovery", recoveryAt, finalAt)
 	}
 
@@ -181,8 +230,10 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 	if p.Kind == verdict.Missing || p.Kind == verdict.WrongSum {
 		return ""
 	}
+	needsFinalRead := p.Kind == verdict.Silent && h.workload.read != nil
 	for _, op := range slices.Backward(h.history.Operations) {
-		if op.Outcome != history.OK && h.wasOverloaded(op.BeganAt, op.EndedAt) {
+		isCause := op.Outcome != history.OK && (isFinalRead(op) || !needsFinalRead)
+		if isCause && h.wasOverloaded(op.BeganAt, op.EndedAt) {
 			return h.describeLostTime("a request that failed", op.BeganAt, op.EndedAt)
 		}
 	}
@@ -190,6 +241,45 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 }
 
 func isFinalRead(op *history.Operation) bool { return op.Purpose == history.FinalRead }
+
+// hasStalledWhileResponsive reports whether the second half of the recovery time brought no progress, although the
+// nodes answered its rounds promptly on average. A read passes through the same queues as the messages between nodes,
+// so prompt replies show that the nodes had the CPU time to make progress, however busy the machine was.
+func (h *host) hasStalledWhileResponsive() bool {
+	rec := &h.recovery
+	halfAt := rec.beganAt + rec.took() - h.cfg.Recovery/2
+	if len(rec.rounds) < 2 || rec.improvedAt > halfAt { // a single round cannot show a lack of progress
+		return false
+	}
+
+	var delays, count time.Duration
+	for _, r := range rec.rounds {
+		if r.dueAt >= halfAt {
+			delays += r.delay
+			count++
+		}
+	}
+	return delays <= count*h.cfg.Recovery/promptDivisor
+}
+
+// delayOf returns how long a round that has just ended waited for its slowest reply. It ignores a node that has written
+// nothing during the round while another node has answered: a node that merely gets little CPU time still writes.
+func (h *host) delayOf(r *round) time.Duration {
+	var delay time.Duration
+	hasActiveNode := false
+	for _, read := range r.reads {
+		in := h.nodes[read.Node-1].instance
+		if in != nil && in.wroteAt >= r.dueAt {
+			delay = max(delay, h.workloadAt+read.EndedAt-r.dueAt)
+			hasActiveNode = true
+		}
+	}
+
+	if !hasActiveNode {
+		return r.endedAt - r.dueAt
+	}
+	return delay
+}
 
 // findExcuseForLimits describes the load if it can account for every missed limit, and otherwise returns "". If
 // several limits are missed, it describes the load for the last of them. For the maximum latency, only the load during

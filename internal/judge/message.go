@@ -178,6 +178,7 @@ func (h *host) receive(in *instance, m *message) {
 	}
 
 	in.lastLine = m.line
+	in.wroteAt = h.now
 	if m.mistake == nil {
 		h.observe(MessageEvent{Event: Sent, Src: m.src.name, Dest: m.dest.name}, m.body.Raw)
 	}

@@ -197,6 +197,7 @@ func (h *host) reportEnd(in *instance) {
 
 	h.do(func() {
 		if in.node.instance == in { // the process is still the node's current one
+			h.hasExit = true
 			h.fail(h.endedError(in, how, at))
 		}
 	})

@@ -4,11 +4,9 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"gossip/internal/judge/history"
-	"gossip/internal/judge/verdict"
 )
 
 // The pause between two rounds of reads is the length of the recovery so far divided by roundPauseDivisor, but at
@@ -19,9 +17,45 @@ const (
 	maxRoundPause     = time.Second
 )
 
+// recovery is the state of the rounds of reads at the end of a run. Its times are values of host.now.
+type recovery struct {
+	beganAt time.Duration
+	rounds  []round // the rounds that have ended
+
+	leastShortfall float64       // the shortfall of the best round so far; see verdict.Verdict.Shortfall
+	improvedAt     time.Duration // when the best round was due
+
+	isCutShort bool // an early round has ended the run, because it showed a definite problem
+}
+
+// round is one read of each live node.
+type round struct {
+	dueAt, endedAt time.Duration
+	reads          []*history.Operation
+	delay          time.Duration // how long the round waited for nodes that may have been busy; see host.delayOf
+	isFinal        bool
+}
+
+// took returns the time from the start of the recovery to the latest round.
+func (r *recovery) took() time.Duration {
+	if len(r.rounds) == 0 {
+		return 0
+	}
+	return r.rounds[len(r.rounds)-1].dueAt - r.beganAt
+}
+
+// A Stall is a period of the recovery in which the rounds of reads have come no closer to being complete.
+type Stall struct {
+	Length time.Duration
+
+	// Inspect calls a function with the result that the run would have if it ended now. The run waits meanwhile, and
+	// the function must not keep the result.
+	Inspect func(func(*Result))
+}
+
 // recover reads all live nodes in rounds, until one round counts as the final reads. The last round begins when
 // Config.Recovery has passed, and always counts. The rounds before it are called early rounds. An early round counts if
-// it is complete, which means that more time could not improve its verdict.
+// more time could not change its verdict: the reads are complete, or they have a definite problem.
 func (h *host) recover(ctx context.Context) error {
 	var began time.Duration
 	var pullsWhenRead bool
@@ -29,6 +63,7 @@ func (h *host) recover(ctx context.Context) error {
 		began = h.now
 		pullsWhenRead = h.clients.pulls.isPullingUsual()
 	})
+	h.recovery = recovery{beganAt: began, improvedAt: began, leastShortfall: math.Inf(1)}
 
 	finalAt := began + h.cfg.Recovery // when the last round begins
 	nextAt := began                   // when the next round begins
@@ -49,30 +84,22 @@ func (h *host) recover(ctx context.Context) error {
 		return "waiting for the final reads"
 	}
 
-	leastShortfall := math.Inf(1) // the shortfall of the best round so far
-	improvedAt := began           // when that round began
 	for {
-		roundAt := nextAt
-		isLast := roundAt >= finalAt
-		r, err := h.readAll(ctx, status, roundAt, isLast)
+		r, err := h.readAll(ctx, status, nextAt, nextAt >= finalAt)
 		if err != nil || r.isFinal {
-			h.recoveryTook = roundAt - began
 			return err // nil after the final reads
 		}
 
-		if r.shortfall < leastShortfall {
-			leastShortfall = r.shortfall
-			improvedAt = roundAt
-		}
 		if isSearch {
-			stall := roundAt - improvedAt
+			improvedAt := h.recovery.improvedAt
+			stall := Stall{Length: r.dueAt - improvedAt, Inspect: h.inspect}
 			finalAt = improvedAt + h.cfg.Patience(stall)
 		}
 
 		// Make another early round after a pause, or else go on to the last round.
 		pause := min(max((r.endedAt-began)/roundPauseDivisor, minRoundPause), maxRoundPause)
 		nextAt = r.endedAt + pause
-		roundTook := r.endedAt - roundAt
+		roundTook := r.endedAt - r.dueAt
 		wouldDelayFinalReads := nextAt+roundTook > finalAt
 		if pullsWhenRead || wouldDelayFinalReads {
 			nextAt = max(finalAt, r.endedAt)
@@ -80,17 +107,10 @@ func (h *host) recover(ctx context.Context) error {
 	}
 }
 
-// round is the result of one read of each live node.
-type round struct {
-	isFinal   bool
-	endedAt   time.Duration
-	shortfall float64 // see verdict.Verdict.Shortfall
-}
-
-// readAll reads all live nodes at the given time. The reads count as final reads if this is the last round, or if
-// they are complete. Otherwise they count as probes.
-func (h *host) readAll(ctx context.Context, status func() string, at time.Duration, isLast bool) (r round, err error) {
-	var reads []*history.Operation
+// readAll makes a round at the given time. Its reads count as final reads if this is the last round, or if more time
+// could not change their verdict. Otherwise they count as probes.
+func (h *host) readAll(ctx context.Context, status func() string, at time.Duration, isLast bool) (round, error) {
+	r := round{dueAt: at}
 	hasBegun := false
 	h.do(func() {
 		h.events.add(at, func() {
@@ -98,30 +118,48 @@ func (h *host) readAll(ctx context.Context, status func() string, at time.Durati
 			h.clients.hasBegunLastRound = isLast
 			for _, n := range h.nodes {
 				if n.instance != nil {
-					reads = append(reads, h.begin(n.client, h.workload.read, 0, purposeOf(isLast)))
+					r.reads = append(r.reads, h.begin(n.client, h.workload.read, 0, purposeOf(isLast)))
 				}
 			}
 		})
 	})
 
 	hasEnded := func() bool { return hasBegun && h.isIdle() }
-	err = h.await(ctx, status, hasEnded)
-	if err != nil || isLast {
-		return round{isFinal: true}, err
+	if err := h.await(ctx, status, hasEnded); err != nil {
+		return round{}, err
 	}
 
-	// Judge the reads as if they were final. They stay final unless more time could remove a problem.
-	h.do(func() {
-		setPurpose(reads, history.FinalRead)
-		v := h.workload.judge(&h.history)
-		r = round{
-			isFinal:   !slices.ContainsFunc(v.Problems, dependsOnTime),
-			endedAt:   h.now,
-			shortfall: v.Shortfall(),
-		}
-		setPurpose(reads, purposeOf(r.isFinal))
-	})
+	h.do(func() { h.judgeRound(&r, isLast) })
 	return r, nil
+}
+
+// judgeRound judges the reads of a round as if they were final, decides whether they stay final, and records the round.
+func (h *host) judgeRound(r *round, isLast bool) {
+	setPurpose(r.reads, history.FinalRead)
+	v := h.workload.judge(&h.history)
+	r.isFinal = isLast || len(v.Problems) == 0 || v.IsDefinite()
+	setPurpose(r.reads, purposeOf(r.isFinal))
+
+	r.endedAt = h.now
+	r.delay = h.delayOf(r)
+
+	rec := &h.recovery
+	rec.rounds = append(rec.rounds, *r)
+	rec.isCutShort = !isLast && v.IsDefinite()
+	if shortfall := v.Shortfall(); shortfall < rec.leastShortfall {
+		rec.leastShortfall = shortfall
+		rec.improvedAt = r.dueAt
+	}
+}
+
+// inspect implements Stall.Inspect.
+func (h *host) inspect(use func(*Result)) {
+	h.do(func() {
+		reads := h.recovery.rounds[len(h.recovery.rounds)-1].reads
+		setPurpose(reads, history.FinalRead)
+		use(h.result())
+		setPurpose(reads, history.Probe)
+	})
 }
 
 func setPurpose(reads []*history.Operation, purpose history.Purpose) {
@@ -136,8 +174,6 @@ func purposeOf(isFinal bool) history.Purpose {
 	}
 	return history.Probe
 }
-
-func dependsOnTime(p verdict.Problem) bool { return p.Kind.DependsOnTime() }
 
 // pullCount detects a program that pulls values from its peers when it is read. Additional reads would help such a
 // program to a verdict that it does not get in Maelstrom.

@@ -44,8 +44,8 @@ func TestRecoveryIsExtendedByProgress(t *testing.T) {
 		var longest time.Duration
 		r := (&trial{behaviors: with(floods), nodes: 6, kind: "line", change: func(c *Config) {
 			if c.Network.Latency = link.Constant(2 * time.Second); extends {
-				c.Patience = func(stall time.Duration) time.Duration {
-					longest = max(longest, stall)
+				c.Patience = func(stall Stall) time.Duration {
+					longest = max(longest, stall.Length)
 					return c.Recovery
 				}
 			}

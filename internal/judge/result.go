@@ -83,12 +83,16 @@ func (h *host) result() *Result {
 	r := &Result{
 		Verdict:      h.workload.judge(&h.history),
 		Down:         []int{},
-		RecoveryMS:   text.Milliseconds(h.recoveryTook),
+		RecoveryMS:   text.Milliseconds(h.recovery.took()),
 		Run:          cfg.settings(),
 		cfg:          cfg,
 		timeline:     h.timeline,
 		end:          h.elapsed(),
-		recoveryTook: h.recoveryTook,
+		recoveryTook: h.recovery.took(),
+	}
+
+	if h.recovery.isCutShort {
+		r.KeepDefinite()
 	}
 
 	operations := float64(max(r.Operations.Total, 1)) // at least 1, to avoid a division by zero

@@ -76,14 +76,10 @@ func (h *host) noSetupReplyError(in *instance, r *request) error {
 		h.cfg.InitTimeout, lastOutput)
 }
 
-// examine finds out whether a process has left a request unanswered because it does not flush its output. It closes
-// the input of the process. Most programs then exit, which flushes their output. If the reply appears only then,
-// examine returns an error that says so. The run must be finished.
+// examine finds out whether a process has left a request unanswered because it does not end or does not flush its
+// output. It closes the input of the process. Most programs then exit, which flushes their output. If the reply appears
+// only then, examine returns an error that says so. The run must be finished.
 func (h *host) examine(ctx context.Context, in *instance) error {
-	if in.process.UnreadInput() > 0 {
-		return nil // the process is busy or blocked
-	}
-
 	r := in.unanswered
 	var replies atomic.Int32   // the number of messages to clients from now on
 	var hasReplied atomic.Bool // one of these messages answers r
@@ -101,6 +97,12 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 	in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxReplyWait))
 	if hasReplied.Load() {
 		return nil // the reply was merely late
+	}
+	if err := in.explainUnfinished(h.timeoutOf(r)); err != nil {
+		return err
+	}
+	if in.process.UnreadInput() > 0 {
+		return nil // the process is busy or blocked
 	}
 
 	in.process.CloseInput()

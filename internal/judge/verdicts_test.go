@@ -58,7 +58,7 @@ func TestEveryFinalReadCounts(t *testing.T) {
 		"duplicates": {answersReads(func(v []any) []any { return append(v, v[:min(len(v), 1)]...) }),
 			[]verdict.Kind{verdict.Duplicated}, "such as 1000000"},
 		"returns strings": {answersReads(func([]any) []any { return []any{"1000000"} }),
-			[]verdict.Kind{verdict.Missing, verdict.Invented}, "as the integer that the client sent"},
+			[]verdict.Kind{verdict.Invented}, "as the integer that the client sent"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -52,7 +52,8 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 
 	var lastStall time.Duration // the length of the stall at the latest round of incomplete reads
 	cfg.Recovery = s.recovery(isLong)
-	cfg.Patience = func(stall time.Duration) time.Duration {
+	cfg.Patience = func(current judge.Stall) time.Duration {
+		stall := current.Length
 		if stall < lastStall { // the reads have made progress, which has ended the previous stall
 			s.learnStall(lastStall)
 		}

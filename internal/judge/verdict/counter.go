@@ -31,9 +31,9 @@ func Counter(h *history.History) Verdict {
 	deltas := tallyDeltas(h)
 	v.Sum = newSum(deltas.certain, deltas.uncertain)
 
-	// A read is wrong if it is not a possible sum. It is differing if it is a possible sum, but not the one that
-	// the first answered read returned.
-	var answered, wrong, differing violations
+	// A read is wrong if it is not a possible sum, and out of reach if late deltas cannot explain that. It is differing
+	// if it is a possible sum, but not the one that the first answered read returned.
+	var answered, wrong, outOfReach, differing violations
 	for i, read := range finals {
 		if !read.IsSuccessfulRead() {
 			continue
@@ -41,6 +41,9 @@ func Counter(h *history.History) Verdict {
 
 		v.FinalReads[i].Value = &read.Count
 		answered.add(read)
+		if read.Count < deltas.negative || read.Count > deltas.positive {
+			outOfReach.add(read)
+		}
 		if !v.Sum.allows(read.Count) {
 			wrong.add(read)
 		} else if read.Count != answered.first.Count {
@@ -48,9 +51,11 @@ func Counter(h *history.History) Verdict {
 		}
 	}
 
-	if read := wrong.first; read != nil {
-		v.Reject(WrongSum, wrong.nodes, "the final read of %s is wrong: %s returned %d, but the sum is %s",
-			v.names.List(wrong.nodes...), v.names.Name(read.Node), read.Count, v.Sum)
+	if outOfReach.first != nil {
+		v.rejectSum(outOfReach)
+		v.Problems[len(v.Problems)-1].isOutOfReach = true
+	} else if wrong.first != nil {
+		v.rejectSum(wrong)
 	} else if read := differing.first; read != nil && deltas.atCrashedNodes > 0 {
 		v.Reject(WrongSum, differing.nodes, "the final reads differ: %s returned %d, and %s returned %d",
 			v.names.List(answered.first.Node), answered.first.Count, v.names.List(read.Node), read.Count)
@@ -67,12 +72,23 @@ func Counter(h *history.History) Verdict {
 	return v
 }
 
+// rejectSum rejects the run for final reads that are no possible sum.
+func (v *Verdict) rejectSum(wrong violations) {
+	read := wrong.first
+	v.Reject(WrongSum, wrong.nodes, "the final read of %s is wrong: %s returned %d, but the sum is %s",
+		v.names.List(wrong.nodes...), v.names.Name(read.Node), read.Count, v.Sum)
+}
+
 // deltaTally sums up the add requests of a run.
 type deltaTally struct {
 	acknowledged   int64       // the sum of all acknowledged deltas
 	certain        int64       // the sum of the acknowledged deltas whose node did not crash later
 	atCrashedNodes int         // the number of acknowledged deltas whose node crashed later
 	uncertain      map[int]int // how often each uncertain delta occurs
+
+	// The sums of all negative and of all positive deltas. A correct counter is between them at every moment, whichever
+	// deltas have reached it.
+	negative, positive int64
 }
 
 func tallyDeltas(h *history.History) deltaTally {
@@ -83,6 +99,8 @@ func tallyDeltas(h *history.History) deltaTally {
 		}
 
 		delta := op.Argument
+		t.negative += int64(min(delta, 0))
+		t.positive += int64(max(delta, 0))
 		if op.Outcome != history.OK {
 			t.uncertain[delta]++
 			continue

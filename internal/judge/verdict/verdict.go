@@ -32,6 +32,14 @@ type Problem struct {
 	Kind  Kind   `json:"kind"`
 	Text  string `json:"text"`
 	Nodes []int  `json:"nodes,omitempty"` // ascending
+
+	isOutOfReach bool // a counter has returned a value that no subset of the deltas can add up to
+}
+
+// DependsOnTime reports whether a correct program can have the problem if it gets too little time.
+func (p Problem) DependsOnTime() bool {
+	isWrongContent := p.Kind == Invented || p.Kind == Duplicated || p.Kind == WrongEcho
+	return !isWrongContent && !p.isOutOfReach
 }
 
 // Kind is a class of problems. Its values are part of the JSON output.
@@ -47,9 +55,6 @@ const (
 	NoSuccess   Kind = "no-success"   // no request of some type succeeded, or no write shows in the final reads
 	LimitMissed Kind = "limit-missed" // a figure is worse than the user allows
 )
-
-// DependsOnTime reports whether a correct program can have a problem of this kind if it gets too little time.
-func (k Kind) DependsOnTime() bool { return k != Invented && k != Duplicated && k != WrongEcho }
 
 // Operations counts the requests of the clients by outcome, final reads included.
 type Operations struct {
@@ -72,7 +77,29 @@ type FinalRead struct {
 
 // Reject adds a problem.
 func (v *Verdict) Reject(kind Kind, nodes []int, format string, args ...any) {
-	v.Problems = append(v.Problems, Problem{kind, fmt.Sprintf(format, args...), nodes})
+	v.Problems = append(v.Problems, Problem{Kind: kind, Text: fmt.Sprintf(format, args...), Nodes: nodes})
+}
+
+// IsDefinite reports whether the run has a problem that neither more time nor a less busy machine would remove.
+func (v *Verdict) IsDefinite() bool {
+	return slices.ContainsFunc(v.Problems, func(p Problem) bool { return !p.DependsOnTime() })
+}
+
+// KeepDefinite removes the problems that more time might have removed, for a run whose recovery was ended early. The
+// values that were still spreading then count as neither stable nor lost.
+func (v *Verdict) KeepDefinite() {
+	v.Problems = slices.DeleteFunc(v.Problems, Problem.DependsOnTime)
+	if v.Values == nil {
+		return
+	}
+
+	v.Lost = nil
+	v.Values.Lost = 0
+	for _, read := range v.FinalReads {
+		if read.SetRead != nil {
+			read.Missing = 0
+		}
+	}
 }
 
 // Warn adds a remark that does not make the run invalid.
