@@ -263,6 +263,9 @@ func (h *host) expire(c *client, r *request) {
 	}
 
 	c.expired[r.id] = true
+	if !r.isSetup() {
+		r.op.IsUnanswered = true
+	}
 	h.complete(c, history.TimedOut, fmt.Sprintf("no reply within %v", timeout))
 }
 

@@ -54,7 +54,8 @@ type Config struct {
 
 	Limits Limits
 
-	// Value is the value whose spread the result shows. Nil means the first lost value, or else the slowest value.
+	// Value is the value whose spread the result shows. Nil means the first lost or duplicated value, or else the
+	// slowest value.
 	Value *int64
 
 	// Progress, unless nil, is called several times a second with a description of what the run is doing.

@@ -25,7 +25,6 @@ type Explanation struct {
 	firstValue int64
 	spread     explain.Spread // the spread of the shown value
 	choice     string         // why that value is shown, such as "The slowest value"
-	isFollowed bool           // values can be recognized in packets; see history.History.CanFollow
 }
 
 // ArrivalCounts counts the arrivals: the times that a node got a value other than from a client.
@@ -79,7 +78,6 @@ func (r *Result) explain(h *history.History) {
 		LostValues: []LostValue{},
 		explainer:  explainer,
 		firstValue: h.FirstValue,
-		isFollowed: h.CanFollow(),
 	}
 
 	r.describeLostValues(h)
@@ -122,20 +120,30 @@ func (r *Result) describeShownValue(h *history.History) {
 	}
 }
 
+// Two of the reasons why a value is shown.
+const (
+	chosenValue    = "The chosen value"
+	firstLostValue = "The first lost value"
+)
+
 // chooseValue returns the index of the value to show, and stores the reason in r.choice.
 func (r *Result) chooseValue(h *history.History) int {
 	if value := r.cfg.Value; value != nil {
 		if index := int(*value - h.FirstValue); index < len(h.Adds) {
-			r.choice = "The chosen value"
+			r.choice = chosenValue
 			return index
 		}
 		r.Warn("value %d was never submitted, because the rate fell short", *value)
 	}
 
+	duplicate, hasDuplicate := explain.FirstDuplicate(h)
 	switch {
 	case len(r.Lost) > 0:
-		r.choice = "The first lost value"
+		r.choice = firstLostValue
 		return int(r.Lost[0].From)
+	case hasDuplicate:
+		r.choice = "The first duplicated value"
+		return duplicate
 	case len(r.Excused) > 0:
 		r.choice = "The first excused value"
 		return int(r.Excused[0].From)
@@ -147,6 +155,8 @@ func (r *Result) chooseValue(h *history.History) int {
 		return 0
 	}
 }
+
+func (r *Result) isShownValueLost() bool { return r.Lost.Has(int(r.spread.Value - r.firstValue)) }
 
 // describeValue returns the JSON form of a value, with the reasons why nodes lack it.
 func (r *Result) describeValue(h *history.History, index int, reasons []explain.Reason) LostValue {

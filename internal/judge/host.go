@@ -97,6 +97,7 @@ func newHost(cfg Config) *host {
 		Names:      cfg.Names,
 		FirstValue: cfg.FirstValue,
 		Types:      make(map[uint16]*history.PacketType),
+		Copied:     make(map[time.Duration]bool),
 	}
 
 	for id := 1; id <= n; id++ {

@@ -27,7 +27,7 @@ const (
 
 	// maxRecordSize limits the bytes of history.History.Packets. Later packets are counted, but not recorded.
 	maxRecordSize = 128 << 20
-	// recordedBodyLength is how many characters of its body a recorded packet keeps.
+	// recordedBodyLength is the longest body, in bytes, that a recorded packet keeps whole; see abridge.
 	recordedBodyLength = 80
 	// maxReadsSize limits the bytes that the history needs for the results of all reads. The results are stored
 	// as ranges, so their size depends on the number of gaps, not of values.

@@ -269,7 +269,7 @@ func (h *host) delayOf(r *round) time.Duration {
 	hasActiveNode := false
 	for _, read := range r.reads {
 		in := h.nodes[read.Node-1].instance
-		if in != nil && in.wroteAt >= r.dueAt {
+		if in != nil && in.last.output.at >= r.dueAt {
 			delay = max(delay, h.workloadAt+read.EndedAt-r.dueAt)
 			hasActiveNode = true
 		}

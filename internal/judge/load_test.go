@@ -66,8 +66,8 @@ func TestLoad(t *testing.T) {
 			"45% of the spread of the slowest value"},
 		"a limit is missed by far":       {with(floods), maxLatency(100), losing(0.45, 0, always), Invalid, ""},
 		"a limit is missed without load": {with(floods), maxLatency(330), losing(0.1, 0, always), Invalid, ""},
-		"the final read times out": {with(at("n0", on("read", ignore)), floods), Limits{},
-			losing(0.9, 10500*time.Millisecond, always), Inconclusive, "of a request that failed"},
+		"the final reads time out": {with(on("read", ignore), floods), Limits{},
+			losing(0.9, 8500*time.Millisecond, always), Inconclusive, "of a request that failed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -178,8 +178,8 @@ func (h *host) receive(in *instance, m *message) {
 	}
 
 	in.lastLine = m.line
-	in.wroteAt = h.now
 	if m.mistake == nil {
+		in.last.noteOutput(exchangedLine{at: h.now, peer: m.dest.name, body: []string{m.body.Raw}})
 		h.observe(MessageEvent{Event: Sent, Src: m.src.name, Dest: m.dest.name}, m.body.Raw)
 	}
 

@@ -4,13 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 )
 
@@ -38,16 +37,6 @@ func missingField(object, field string, others []string, form string) *mistake {
 	}
 	return m
 }
-
-// excerpt returns the beginning of a program's text, safe to print. The result is a copy, so that keeping it does not
-// keep a long line in memory.
-func excerpt(s string, length int) string {
-	maxBytes := utf8.UTFMax * (length + 1) // enough to see whether s has more than length characters
-	start := text.Excerpt(s[:min(len(s), maxBytes)], length)
-	return strings.Clone(text.Printable(start))
-}
-
-func quote(s string) string { return strconv.Quote(text.Excerpt(s, shortExcerptLength)) }
 
 // nodeError is an error about one process. addLogTail appends the end of that process's log to it.
 type nodeError struct {
@@ -113,24 +102,31 @@ func addLogTail(err error) error {
 	return &problem.Error{Text: strings.Join(lines, "\n"), Hint: problem.HintOf(err)}
 }
 
-// backlogError describes a full backlog, and names the node that has sent the most messages. If most of the backlog
-// waits for a single node, the error also says that this node reads its input too slowly.
+// backlogError describes a full backlog, and the messages that fill it. If most of the backlog waits for a single node,
+// the error also says that this node reads its input too slowly.
 func (h *host) backlogError() error {
 	sender := slices.MaxFunc(h.nodes, func(a, b *node) int { return a.sent - b.sent })
 	limit := text.FormatSize(maxBacklog)
+	mostSent := sender.name + " has sent the most, " + text.Count(sender.sent, "message")
+
+	advice := "forward only values that are new to the node, and wait between retries"
+	storm := explain.ErrorStorm(&h.history)
+	if storm == "" {
+		storm = explain.Storm(&h.history)
+	} else {
+		advice = "ignore a message of the type error, unless it answers a request of the node"
+	}
 
 	for _, n := range h.nodes {
 		if in := n.instance; in != nil && in.backlog.Load() > maxBacklog/2 {
-			const hint = "keep reading standard input, and send less: forward only values that are new, and " +
-				"wait between retries"
-			return in.errorf(hint, " does not read its messages as fast as they arrive: most of a backlog "+
-				"of %s waits for it; %s has sent the most, %s", limit, sender.name, text.Count(sender.sent, "message"))
+			return in.errorf("keep reading standard input, and send less: "+advice,
+				" does not read its messages as fast as they arrive: most of a backlog of %s waits for it; %s\n%s",
+				limit, mostSent, storm)
 		}
 	}
 
 	return &problem.Error{
-		Text: "the nodes flood the network: " + limit + " of messages are undelivered; " +
-			sender.name + " has sent the most, " + text.Count(sender.sent, "message"),
-		Hint: "forward only values that are new to the node, and wait between retries",
+		Text: "the nodes flood the network: " + limit + " of messages are undelivered; " + mostSent + "\n" + storm,
+		Hint: advice,
 	}
 }

@@ -101,6 +101,7 @@ func (h *host) writeMessage(in *instance, cost int64, src string, body ...string
 	dest := in.node.name
 	envelope := `{"id":` + strconv.Itoa(h.network.lastID) + `,"src":"` + src + `","dest":"` + dest + `","body":`
 	in.write(cost, slices.Concat([]string{envelope}, body, []string{"}\n"})...)
+	in.last.noteInput(exchangedLine{at: h.now, peer: src, body: body})
 	h.observe(MessageEvent{Event: Received, Src: src, Dest: dest}, body...)
 }
 
@@ -217,6 +218,7 @@ func (h *host) arrive(p *packet) {
 func (h *host) duplicate(p packet) {
 	chance := h.network.conditions(&p).Duplicate
 	if chance > 0 && h.network.random.Float64() < chance {
+		h.recordCopy(&p)
 		p.historyIndex = -1
 		p.isCopy = true
 		h.network.backlog.Add(p.cost)

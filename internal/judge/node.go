@@ -39,7 +39,7 @@ type instance struct {
 
 	lines     int             // the number of lines that the process has written
 	lastLine  string          // the latest line that was not blank
-	wroteAt   time.Duration   // when lastLine was read, as a value of host.now
+	last      lastLines       // the latest message of the process, and the input around it
 	succeeded map[string]bool // the request types that the process has answered successfully
 
 	// unanswered is the latest request of the node's main client that timed out. A workload request that a fault

@@ -27,19 +27,20 @@ const (
 	recordedRangeSize  = 8
 )
 
-// recordPacket counts a new packet, and records it if the workload has values to follow.
+// recordPacket counts a new packet, and records it once the workload has begun.
 func (h *host) recordPacket(p *packet, m *message) {
 	r := &h.network.recorder
 	r.packets++
 	r.bytes += int64(len(m.line))
+	number := h.recordType(m)
 
 	p.historyIndex = -1
 	isHistoryFull := h.history.TruncatedAt > 0
-	if !h.hasWorkloadBegun() || !h.workload.hasValues() || isHistoryFull {
+	if !h.hasWorkloadBegun() || isHistoryFull {
 		return
 	}
 
-	body := excerpt(m.body.Raw, recordedBodyLength)
+	body := abridge(m.body.Raw)
 	r.packetsSize += recordedPacketSize + len(body) + recordedRangeSize*cap(m.namedValues)
 	if r.packetsSize > maxRecordSize {
 		h.history.TruncatedAt = h.elapsed()
@@ -50,7 +51,7 @@ func (h *host) recordPacket(p *packet, m *message) {
 	h.history.Packets = append(h.history.Packets, history.Packet{
 		From:        endpoint(p.from, m.src),
 		To:          endpoint(p.to, m.dest),
-		Type:        h.recordType(m),
+		Type:        number,
 		SentAt:      h.elapsed(),
 		NamedValues: m.namedValues,
 		Body:        body,
@@ -75,6 +76,7 @@ func (h *host) recordType(m *message) uint16 {
 	}
 
 	t := h.history.Types[number]
+	t.Count++
 	t.MinSize = min(t.MinSize, size)
 	t.MaxSize = max(t.MaxSize, size)
 	if len(m.namedValues) > 0 {
@@ -103,6 +105,13 @@ func (h *host) recordArrival(p *packet) {
 	h.history.Packets[p.historyIndex].EndedAt = h.elapsed()
 }
 
+// recordCopy records that a link has duplicated a packet.
+func (h *host) recordCopy(p *packet) {
+	if p.historyIndex >= 0 {
+		h.history.Copied[h.history.Packets[p.historyIndex].SentAt] = true
+	}
+}
+
 // recordDrop records that a packet was dropped by the fault with the text cause.
 func (h *host) recordDrop(p *packet, cause string) {
 	if !p.isCopy {
@@ -123,9 +132,9 @@ func (h *host) recordDrop(p *packet, cause string) {
 
 // countRead adds the size of a read's result to readsSize, and ends the run if the sum exceeds maxReadsSize. Unlike
 // packets, reads cannot be left out of the history, because the verdict needs all of them.
-func (h *host) countRead(values history.Set) {
+func (h *host) countRead(op *history.Operation) {
 	r := &h.network.recorder
-	r.readsSize += recordedRangeSize * cap(values)
+	r.readsSize += recordedRangeSize * (cap(op.Values) + cap(op.Repeated))
 	if r.readsSize > maxReadsSize {
 		h.fail(&problem.Error{
 			Text: "the reads lack so many values that their record reached " + text.FormatSize(maxReadsSize) +

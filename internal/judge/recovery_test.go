@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/text"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/link"
 )
@@ -79,11 +80,11 @@ func TestReadsDoNotRefreshSeqKV(t *testing.T) {
 		}
 		invalid++
 		require.Len(t, r.StaleReads, len(r.Problems[0].Nodes))
-		for _, stale := range r.StaleReads {
+		for i, stale := range r.StaleReads {
 			read := r.FinalReads[stale.Node-1]
 			assert.Regexp(t, `^its read of the key "sum" at 11\.\d+s saw `+text.Thousands(int(*read.Value))+
 				`, but the newest value was `+r.Sum.String()+`$`, stale.Text)
-			assert.Contains(t, reportOf(t, r), read.Name+": "+stale.Text)
+			assert.Equal(t, i < explain.MaxDetails, strings.Contains(reportOf(t, r), read.Name+": "+stale.Text))
 			assert.Regexp(t, `final reads .*`+text.Thousands(int(*read.Value))+` at n`, reportOf(t, r))
 		}
 	}

@@ -56,7 +56,7 @@ func (h *host) receiveReply(in *instance, m *message) {
 
 	if r.call.record != nil {
 		r.call.record(&h.history, r.op, result)
-		h.countRead(r.op.Values)
+		h.countRead(r.op)
 	}
 	in.succeeded[r.call.name] = true
 	h.complete(c, history.OK, "")

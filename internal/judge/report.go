@@ -10,40 +10,82 @@ import (
 
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/text"
+	"gossip/internal/judge/explain"
+	"gossip/internal/judge/verdict"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 )
 
-// WriteText writes the settings, the figures, the spread of one value, and the verdict.
+// WriteText writes the verdict, its cause, and then the settings and figures of the run. A run that is wrong has only
+// those figures that help to find its bug.
 func (r *Result) WriteText(p text.Page) error {
+	p.Printf("verdict: %s\n", r.Outcome)
+	r.WriteProblems(p)
+	if r.isShownValueOfInterest() {
+		writeAccount(p, r.describeSpread(r.spread, r.choice))
+	}
+
 	var table text.Table
 	r.addSettings(&table, p)
-	r.addFigures(&table)
+	if r.isWrong() {
+		r.addSymptoms(&table)
+	} else {
+		r.addFigures(&table)
+	}
+	p.Printf("\n")
 	if err := table.Write(p); err != nil {
 		return err
 	}
 
-	if r.Explanation != nil {
-		r.writeSpread(p)
-	}
-	if len(r.StaleReads) > 0 {
-		r.writeStaleReads(p)
-	}
-
-	p.Printf("\n")
-	for _, warning := range r.Warnings {
-		writeItem(p, "warning: ", warning)
-	}
-
-	p.Printf("verdict: %s\n", r.Outcome)
-	if r.IsValid && !r.cfg.HasFaults() {
-		p.Printf("  This run had no faults. To look for a failure under faults, run:\n    %s\n",
+	// Faults hit only the links between nodes and the processes, so a single node has little to gain from a search.
+	if r.IsValid && !r.cfg.HasFaults() && r.Run.Nodes > 1 {
+		p.Printf("\nThis run had no faults. To look for a failure under faults, run:\n  %s\n",
 			text.Printable(r.cfg.searchCommand()))
 	}
+	return nil
+}
+
+// WriteProblems writes the problems of the run, their cause, and the warnings.
+func (r *Result) WriteProblems(p text.Page) {
 	for _, problem := range r.Problems {
 		writeItem(p, "  "+string(problem.Kind)+": ", problem.Text)
 	}
-	return nil
+	if r.Cause != nil {
+		writeAccount(p, *r.Cause)
+	}
+
+	if len(r.Warnings) > 0 {
+		p.Printf("\n")
+	}
+	for _, warning := range r.Warnings {
+		writeItem(p, "warning: ", warning)
+	}
+}
+
+// isWrong reports whether the run has a problem other than a missed limit.
+func (r *Result) isWrong() bool {
+	return slices.ContainsFunc(r.Problems, func(p verdict.Problem) bool { return p.Kind != verdict.LimitMissed })
+}
+
+// isShownValueOfInterest reports whether the report describes the shown value: the user has chosen it, or the nodes are
+// correct and the value bears on a figure. The cause of a wrong run describes the value that went wrong.
+func (r *Result) isShownValueOfInterest() bool {
+	if r.Explanation == nil {
+		return false
+	}
+	if r.choice == chosenValue {
+		return !r.isShownValueLost()
+	}
+
+	missesLatency := slices.ContainsFunc(r.Limits, func(c Check) bool { return !c.IsMet && c.Flag == maxLatencyFlag })
+	return !r.isWrong() && (r.IsValid || missesLatency)
+}
+
+func writeAccount(p text.Page, account explain.Account) {
+	p.Printf("\n%s\n", strings.Join(text.Wrap(account.Text, text.Width), "\n"))
+	for _, detail := range account.Details {
+		writeItem(p, "  ", detail)
+	}
 }
 
 // searchCommand returns the command line of a search with the same program and workload.
@@ -135,14 +177,50 @@ func (r *Result) faultWithNames(number int) string {
 	return first
 }
 
-func (r *Result) addFigures(table *text.Table) {
+// addSymptoms adds the figures that help to find the bug of a wrong run.
+func (r *Result) addSymptoms(table *text.Table) {
+	if r.Operations.OK < r.Operations.Total {
+		r.addOperations(table)
+	}
+	table.Row("messages", r.DescribeMessages())
+	if r.Sum != nil {
+		table.Row("final reads", r.listCounterValues())
+	}
+	r.addDown(table)
+}
+
+// DescribeMessages says how many messages of each type were sent, and how many were dropped.
+func (r *Result) DescribeMessages() string {
+	if r.Messages.Total == 0 {
+		return "none"
+	}
+
+	words := explain.ByType(r.Messages.ByType)
+	if r.Messages.Dropped > 0 {
+		words += "; " + text.Thousands(r.Messages.Dropped) + " of them dropped"
+	}
+	return words
+}
+
+func (r *Result) addOperations(table *text.Table) {
 	ops := r.Operations
 	table.Row("operations", text.Thousands(ops.OK)+" ok"+optionalCount(ops.Errors, "failed")+
 		optionalCount(ops.TimedOut, "timed out"))
+}
+
+func (r *Result) addDown(table *text.Table) {
+	if len(r.Down) > 0 {
+		table.Row("down", r.cfg.Names.List(r.Down...)+", without a final read")
+	}
+}
+
+// addFigures adds the figures of a run whose nodes are correct.
+func (r *Result) addFigures(table *text.Table) {
+	r.addOperations(table)
 	reached := text.Number(roundRate(r.Rate.Reached))
 	table.Row("rate", fmt.Sprintf("%s of %s operations per second", reached, text.Number(r.Rate.Target)))
-	table.Row("messages", fmt.Sprintf("%s per operation (%s in total%s)", text.Fixed(r.Messages.PerOperation, 2),
-		text.Thousands(r.Messages.Total), optionalCount(r.Messages.Dropped, "dropped")))
+	table.Row("messages", fmt.Sprintf("%s per operation (%s)", text.Fixed(r.Messages.PerOperation, 2),
+		r.DescribeMessages()))
 
 	if l := r.Latency; l != nil {
 		words := fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
@@ -163,18 +241,8 @@ func (r *Result) addFigures(table *text.Table) {
 	}
 	if r.Sum != nil {
 		table.Row("sum", r.Sum.String())
-		if !r.IsValid {
-			table.Row("final reads", r.listCounterValues())
-		}
-		table.Row("spread", "not explained: a counter has no values to follow")
 	}
-
-	if len(r.Down) > 0 {
-		table.Row("down", r.cfg.Names.List(r.Down...)+", without a final read")
-	}
-	if r.Explanation != nil {
-		r.addExplanation(table)
-	}
+	r.addDown(table)
 
 	for _, c := range r.Limits {
 		outcome := "missed"

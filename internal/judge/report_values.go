@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -12,72 +13,56 @@ import (
 
 // This file has the parts of the report that explain what happened to values.
 
-// addExplanation adds two rows: how many arrivals have a known sender, and why nodes lack values.
-func (r *Result) addExplanation(table *text.Table) {
-	switch a := r.Arrivals; {
-	case !r.isFollowed:
-		table.Row("spread", "not explained: that needs a --first-value of at least "+
-			fmt.Sprint(history.MinFollowedValue))
-	case a.Total > 0:
-		table.Row("spread", fmt.Sprintf("the sender is known for %s of %s (%s)", text.Thousands(a.Explained),
-			text.Count(a.Total, "arrival"), text.Percent(a.Explained, a.Total)))
-	}
-
-	counts := make(map[explain.ReasonKind]int)
-	for _, value := range r.LostValues {
-		for _, lack := range value.Missing {
-			counts[lack.Reason]++
-		}
-	}
-
-	kinds := []explain.ReasonKind{
-		explain.Crashed, explain.NotKept, explain.Late, explain.Dropped, explain.NeverSent, explain.Unknown,
-	}
-	var parts []string
-	for _, kind := range kinds {
-		if counts[kind] > 0 {
-			parts = append(parts, text.Thousands(counts[kind])+" "+string(kind))
-		}
-	}
-
-	if len(parts) > 0 {
-		scope := "each node that lacks a value counts"
-		if len(r.LostValues) < r.Values.Lost+r.Values.Excused {
-			scope += ", for the first " + text.Thousands(len(r.LostValues))
-		}
-		table.Row("reasons", strings.Join(parts, ", ")+" ("+scope+")")
-	}
-}
-
-// writeSpread describes the shown value: how far it got, and why not further.
-func (r *Result) writeSpread(p text.Page) {
-	s := r.spread
+// describeSpread describes a value: how far it got, and why not further. The argument choice says which value it is.
+func (r *Result) describeSpread(s explain.Spread, choice string) explain.Account {
 	origin := r.cfg.Names.List(s.Origin)
-	sentences := []string{fmt.Sprintf("%s, %d, was given to %s at %s.", r.choice, s.Value, origin, history.Time(s.At))}
+	sentences := []string{fmt.Sprintf("%s, %d, was given to %s at %s.", choice, s.Value, origin, history.Time(s.At))}
 	if len(s.Arrivals) > 0 {
 		sentences = append(sentences, r.describeReach(s))
 		sentences = append(sentences, describeUnknownSenders(s.Arrivals)...)
 	}
-	if r.Shown.IsExcused {
+	if r.Excused.Has(int(s.Value - r.firstValue)) {
 		sentences = append(sentences, "It never left that node before its crash, so its loss is excused.")
 	}
 	if len(s.Missing) > 0 {
 		sentences = append(sentences, "It is missing at "+text.Count(len(s.Missing), "node")+":")
 	}
-	lines := text.Wrap(strings.Join(sentences, " "), text.Width)
-	p.Printf("\n%s\n", strings.Join(lines, "\n"))
 
-	// Nodes with the same reason share an item.
+	account := explain.Account{Text: strings.Join(sentences, " ")}
+	r.addReasons(&account, s.Missing)
+	return account
+}
+
+// addReasons adds why nodes lack a value. Nodes with the same reason share a detail. The nodes next to a holder come
+// first, because the value stopped spreading there.
+func (r *Result) addReasons(account *explain.Account, reasons []explain.Reason) {
+	isFarFromHolder := func(reason explain.Reason) bool { return reason.Holder == 0 }
+	near := slices.DeleteFunc(slices.Clone(reasons), isFarFromHolder)
+	far := slices.DeleteFunc(slices.Clone(reasons), func(reason explain.Reason) bool { return !isFarFromHolder(reason) })
+
 	var texts []string
-	nodes := make(map[string][]int)
-	for _, reason := range s.Missing {
+	nodes := make(map[string][]int) // by the text of their reason
+	for _, reason := range slices.Concat(near, far) {
 		if nodes[reason.Text] == nil {
 			texts = append(texts, reason.Text)
 		}
 		nodes[reason.Text] = append(nodes[reason.Text], reason.Node)
 	}
-	for _, reason := range texts {
-		writeItem(p, "  "+r.cfg.Names.List(nodes[reason]...)+": ", reason)
+
+	unlisted := len(reasons)
+	for _, words := range texts[:min(len(texts), explain.MaxDetails)] {
+		ids := slices.Sorted(slices.Values(nodes[words]))
+		account.AddDetail("%s: %s", r.cfg.Names.List(ids...), words)
+		unlisted -= len(ids)
+	}
+	if unlisted > 0 {
+		account.AddDetail("-o json has the reasons for %s", text.Count(unlisted, "other node"))
+	}
+
+	if len(near) > 0 {
+		if exchange := r.explainer.Exchange(near[0]); exchange != "" {
+			account.AddDetail("%s", exchange)
+		}
 	}
 }
 
@@ -131,14 +116,14 @@ func describeUnknownSenders(arrivals []explain.Arrival) (sentences []string) {
 	return sentences
 }
 
-// writeStaleReads explains wrong final reads by what seq-kv returned.
-func (r *Result) writeStaleReads(p text.Page) {
-	const maxShown = 5
-	words := "seq-kv gave stale values to " + text.Count(len(r.StaleReads), "node") + ". It may do so until the " +
-		"node changes something there, so write a new, unique value to any key before you read."
-	p.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
-
-	for _, read := range r.StaleReads[:min(len(r.StaleReads), maxShown)] {
-		writeItem(p, "  "+read.Name+": ", read.Text)
+// describeStaleReads explains wrong final reads by what seq-kv returned.
+func (r *Result) describeStaleReads() explain.Account {
+	account := explain.Account{
+		Text: "seq-kv gave stale values to " + text.Count(len(r.StaleReads), "node") + ". It may do so until the " +
+			"node changes something there, so write a new, unique value to any key before you read.",
 	}
+	for _, read := range r.StaleReads[:min(len(r.StaleReads), explain.MaxDetails)] {
+		account.AddDetail("%s: %s", read.Name, read.Text)
+	}
+	return account
 }

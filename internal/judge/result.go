@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
@@ -24,6 +25,8 @@ type Result struct {
 	Down         []int       `json:"down"`        // the nodes that are down at the end, and so have no final read
 	RecoveryMS   float64     `json:"recovery_ms"` // how long the recovery took
 	StaleReads   []StaleRead `json:"stale_reads,omitempty"`
+
+	Cause *explain.Account `json:"cause,omitempty"` // what the record shows about the first problem that it can explain
 
 	*Explanation          // nil for a workload without values
 	Run          Settings `json:"run"`
@@ -57,6 +60,8 @@ type Messages struct {
 	Dropped      int     `json:"dropped"`
 	Bytes        int64   `json:"bytes"`
 	PerOperation float64 `json:"per_op"`
+
+	ByType map[string]int `json:"by_type"` // the total, by the type field of the bodies
 }
 
 // Settings describes the configuration of the run.
@@ -104,6 +109,10 @@ func (h *host) result() *Result {
 		Dropped:      h.network.dropped,
 		Bytes:        h.network.bytes,
 		PerOperation: float64(h.network.packets) / operations,
+		ByType:       make(map[string]int),
+	}
+	for _, t := range h.history.Types {
+		r.Messages.ByType[t.Name] += t.Count
 	}
 	for _, n := range h.nodes {
 		if n.instance == nil {
@@ -130,6 +139,7 @@ func (h *host) result() *Result {
 		r.explain(&h.history)
 		h.warnOfCrashedCopies(r)
 	}
+	r.Cause = h.findCause(r)
 	return r
 }
 

@@ -333,19 +333,21 @@ func TestReport(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	for _, part := range []string{
-		`program     ./node 'a b\x1b'`, "fault       cut 1 -> 2 from 0s (nodes: n0 -> n1)\n",
-		"limit       --max-messages-per-op 5: met",
+		`program   ./node 'a b\x1b'`, "fault     cut 1 -> 2 from 0s (nodes: n0 -> n1)\n",
+		"messages  76 gossip; 10 of them dropped\n",
 		"was given to n0 at ", "n1: n0 had it, but never sent it again after ",
-		"  n2: never sent: no node that it exchanges messages with has the value\n", "verdict: invalid\n  missing: ",
+		"  n2: never sent: no node that it exchanges messages with has the value\n",
 	} {
 		assert.Contains(t, out.String(), part)
 	}
+	assert.True(t, strings.HasPrefix(out.String(), "verdict: invalid\n  missing: "), out.String())
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(encoded, &fields))
 	assert.ElementsMatch(t, strings.Fields("valid problems warnings operations values latency_ms final_reads limits "+
-		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms"), slices.Collect(maps.Keys(fields)))
+		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms cause"),
+slices.Collect(maps.Keys(fields)))
 }
 
 func TestReportSaysWhichNodesAFaultHit(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
 	"gossip/internal/model/fault"
 )
@@ -22,8 +23,10 @@ func (h *host) addWarnings(r *Result) {
 		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
 			"a program that batches then needs more messages per operation")
 	}
-	if r.Messages.PerOperation > manyMessages {
-		r.Warn("the nodes send very many messages; check that they forward only values that are new to them")
+	if storm := explain.ErrorStorm(&h.history); storm != "" {
+		r.Warn("%s", storm)
+	} else if r.Messages.PerOperation > manyMessages {
+		r.Warn("the nodes send very many messages: %s", explain.Storm(&h.history))
 	}
 
 	isLate := h.warnOfLateFaults(r)
@@ -46,7 +49,7 @@ func (h *host) addWarnings(r *Result) {
 			text.Count(lines.count, "request"), lines.first)
 	}
 
-	if at := h.history.TruncatedAt; at > 0 {
+	if at := h.history.TruncatedAt; at > 0 && h.workload.hasValues() {
 		r.Warn("messages after %s were too many to record, so later arrivals and losses are not explained; "+
 			"the verdict and the figures are complete", history.Time(at))
 	}

@@ -150,7 +150,7 @@ func recordValues(h *history.History, op *history.Operation, result gjson.Result
 		return
 	}
 
-	var indexes []int32
+	var indexes, repeated []int32
 	isSeen := make([]bool, len(h.Adds)) // by the index of the value
 	result.ForEach(func(_, entry gjson.Result) bool {
 		describe := func() string { return excerpt(entry.Raw, shortExcerptLength) }
@@ -163,6 +163,7 @@ func recordValues(h *history.History, op *history.Operation, result gjson.Result
 			op.Invented.Add(describe)
 		case isSeen[index]:
 			op.Duplicated.Add(describe)
+			repeated = append(repeated, int32(index))
 		default:
 			isSeen[index] = true
 			indexes = append(indexes, int32(index))
@@ -170,6 +171,7 @@ func recordValues(h *history.History, op *history.Operation, result gjson.Result
 		return true
 	})
 	op.Values = history.NewSet(indexes...)
+	op.Repeated = history.NewSet(repeated...)
 }
 
 func recordCount(_ *history.History, op *history.Operation, result gjson.Result) {

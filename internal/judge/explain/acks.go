@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/tidwall/gjson"
+
 	"gossip/internal/base/lazyre"
 	"gossip/internal/judge/history"
 )
@@ -115,35 +117,59 @@ func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason
 	return acks
 }
 
-// These patterns find the IDs in the excerpt of a body. An ID must be followed by a delimiter, so an ID that is cut off
-// at the end of the excerpt does not match.
-var (
-	messageID = lazyre.New(`"msg_id": ?(\d+)[,} ]`)
-	replyID   = lazyre.New(`"in_reply_to": ?(\d+)[,} ]`)
-)
-
-// answerTo returns the first acknowledgement that the receiver of a packet sent back within raceTime of its arrival,
-// or nil. It skips an acknowledgement whose in_reply_to shows that it answers another packet.
+// answerTo returns the acknowledgement that the receiver of a packet sent back for it within usualRetry, or nil if the
+// record does not show one.
 func (e *Explainer) answerTo(p *history.Packet) *history.Packet {
-	id := messageID().FindStringSubmatch(p.Body) // nil if the body shows no msg_id; otherwise id[1] is the number
 	back := e.links[link{from: p.To, to: p.From}]
 	first, _ := slices.BinarySearchFunc(back, p.EndedAt, func(q *history.Packet, at time.Duration) int {
 		return cmp.Compare(q.SentAt, at)
 	})
 
 	for _, q := range back[first:] {
-		if q.SentAt-p.EndedAt >= raceTime {
+		if q.SentAt-p.EndedAt >= usualRetry {
 			break
 		}
-		if !e.isAck[q.Type] {
-			continue
-		}
-
-		answered := replyID().FindStringSubmatch(q.Body)
-		answersOther := id != nil && answered != nil && answered[1] != id[1]
-		if !answersOther {
+		if e.isAck[q.Type] && e.answers(q, p) {
 			return q
 		}
 	}
 	return nil
+}
+
+// answers reports whether an acknowledgement belongs to a packet that arrived before it was sent. The first kind of
+// evidence that the acknowledgement has decides: its in_reply_to, the values that it names, a field that both bodies
+// have, or else the absence of another packet that it could answer.
+func (e *Explainer) answers(ack, p *history.Packet) bool {
+	if id := gjson.Get(ack.Body, "in_reply_to"); id.Exists() {
+		return id.Raw == gjson.Get(p.Body, "msg_id").Raw
+	}
+	if len(ack.NamedValues) > 0 {
+		return len(ack.NamedValues.Intersect(p.NamedValues)) > 0
+	}
+	if isEqual, hasShared := compareSharedFields(ack.Body, p.Body); hasShared {
+		return isEqual
+	}
+
+	hasRival := slices.ContainsFunc(e.nodes[p.To-1].arrivedFrom[p.From], func(other *history.Packet) bool {
+		isNear := p.EndedAt-raceTime < other.EndedAt && other.EndedAt < ack.SentAt
+		return other != p && isNear && !e.isAck[other.Type]
+	})
+	return !hasRival && ack.SentAt-p.EndedAt < raceTime
+}
+
+// compareSharedFields compares the numbers and strings that two bodies have under the same name, such as the number of
+// a batch. The type and the msg_id of a message are its own, so they do not count.
+func compareSharedFields(a, b string) (areEqual, hasShared bool) {
+	areEqual = true
+	others := gjson.Parse(b).Map()
+	gjson.Parse(a).ForEach(func(key, value gjson.Result) bool {
+		other, isShared := others[key.Str]
+		isScalar := value.Type == gjson.Number || value.Type == gjson.String
+		if isShared && isScalar && key.Str != "type" && key.Str != "msg_id" {
+			hasShared = true
+			areEqual = areEqual && value.Raw == other.Raw
+		}
+		return true
+	})
+	return areEqual, hasShared
 }

@@ -11,5 +11,8 @@
 //	spread := e.Spread(index)
 //	reasons := e.Reasons(lost)
 //
+// The other problems of a run need no Explainer. Each has a function that returns an Account of what the history shows:
+// Duplicate, Invention, WrongSum and Silence. Storm and ErrorStorm describe an excess of messages.
+//
 // No verdict depends on this package.
 package explain

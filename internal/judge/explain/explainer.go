@@ -17,6 +17,8 @@ type Explainer struct {
 	tries map[link]int               // the cached results of mostTries
 	isAck map[uint16]bool            // whether each packet type is an acknowledgement; see findAcks
 
+	keepsOvertakenOf map[uint16]bool // the cached results of keepsOvertaken
+
 	// hidesValues reports whether some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
 	hidesValues bool
@@ -78,6 +80,8 @@ func New(h *history.History) *Explainer {
 		links: make(map[link][]*history.Packet),
 		tries: make(map[link]int),
 		isAck: make(map[uint16]bool),
+
+		keepsOvertakenOf: make(map[uint16]bool),
 	}
 	e.indexByNode()
 	e.indexByLink()

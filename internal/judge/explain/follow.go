@@ -44,17 +44,14 @@ func (e *Explainer) Spread(index int) Spread {
 }
 
 func (e *Explainer) describePacket(p *history.Packet) Packet {
-	described := Packet{
+	return Packet{
 		From:      int(p.From),
 		To:        int(p.To),
 		SentAt:    p.SentAt,
 		EndedAt:   p.EndedAt,
 		DroppedBy: e.h.DroppedBy(p),
+		Type:      e.h.TypeName(p),
 	}
-	if t := e.h.Types[p.Type]; t != nil {
-		described.Type = t.Name
-	}
-	return described
 }
 
 // unexplained returns an arrival whose sender is unknown.

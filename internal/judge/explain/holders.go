@@ -177,45 +177,6 @@ func (e *Explainer) describeSilence(f *facts) string {
 	return words
 }
 
-// describeReceipt continues the text about f.received, a packet whose value the node did not keep. It says whether a
-// newer packet had overtaken that packet, and what the node answered. If the text quotes an acknowledgement, it sets
-// f.ack.
-func (e *Explainer) describeReceipt(f *facts) (words string) {
-	received := f.received
-	if received.IsFromService() {
-		return ""
-	}
-
-	if newer := e.findOvertaker(f); newer != nil {
-		words += fmt.Sprintf(", in %s; a newer message had arrived first, at %s: %s", received.Body,
-			history.Time(newer.EndedAt), newer.Body)
-	}
-
-	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
-	ack := e.firstOn(f.node, int(received.From), received.EndedAt, isAck)
-	if ack != nil && ack.SentAt-received.EndedAt < usualRetry {
-		f.ack = ack
-		words += "; it acknowledged with " + ack.Body
-	}
-	return words
-}
-
-// findOvertaker returns a packet that is newer than f.received but arrived before it, or nil. That packet has the same
-// sender and type, and does not name the value.
-func (e *Explainer) findOvertaker(f *facts) *history.Packet {
-	received := f.received
-	sender := int(received.From)
-	namesValue := func(p *history.Packet) bool { return p.NamedValues.Has(f.index) }
-
-	// The received packet may be a retry, whose content is as old as the first try. So every packet that was sent
-	// after the first try counts as newer.
-	firstTry := cmp.Or(e.firstOn(sender, f.node, 0, namesValue), received)
-	return e.firstOn(sender, f.node, firstTry.SentAt, func(p *history.Packet) bool {
-		arrivedEarlier := p.HasArrived() && p.EndedAt < received.EndedAt
-		return arrivedEarlier && p.Type == received.Type && !namesValue(p)
-	})
-}
-
 // describeRestart continues the text about a crash. It names the holders that could have restored the value. It returns
 // "" if the value was sent again, or may have been sent in a packet that does not name its values.
 func (e *Explainer) describeRestart(f *facts) string {
@@ -225,4 +186,30 @@ func (e *Explainer) describeRestart(f *facts) string {
 		return ""
 	}
 	return "; " + e.h.Names.List(holders...) + " had it, but did not deliver it again after the restart"
+}
+
+// Exchange says what a node that lacks a value still exchanged with a holder at the end of the run, when the last value
+// had long been submitted. Such messages were meant to repair losses, or show that the link worked. It returns "" if
+// there are none, or if no holder could have delivered the value.
+func (e *Explainer) Exchange(reason Reason) string {
+	if reason.Holder == 0 || e.h.TruncatedAt > 0 {
+		return ""
+	}
+
+	finalAt := e.nodes[reason.Node-1].final.BeganAt
+	lastAddAt := e.h.Adds[len(e.h.Adds)-1].BeganAt
+	since := (max(lastAddAt, reason.At) + finalAt) / 2
+
+	node, holder := int16(reason.Node), int16(reason.Holder)
+	packets := findPackets(e.h, func(p *history.Packet) bool {
+		isBetween := (p.From == node && p.To == holder) || (p.From == holder && p.To == node)
+		return isBetween && p.HasArrived() && p.SentAt > since
+	})
+	if len(packets) == 0 {
+		return ""
+	}
+
+	return fmt.Sprintf("%s and %s still exchanged messages after %s (%s), the last %s", e.h.Names.Name(reason.Holder),
+		e.h.Names.Name(reason.Node), history.Time(since), describeTypes(e.h, packets),
+		quoteArrival(e.h, packets[len(packets)-1]))
 }

@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/base/text"
@@ -25,11 +26,24 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 			f := all[index]
 			reason := e.reason(f)
 			reason.Node = node
+			reason.Holder = e.chooseHolder(reason, index)
 			reason.ack = f.ack
 			reasons[index] = append(reasons[index], reason)
 		}
 	}
 	return reasons
+}
+
+// chooseHolder returns the value for Reason.Holder.
+func (e *Explainer) chooseHolder(reason Reason, index int) int {
+	holders := e.holdersNear(reason.Node, index)
+	if len(holders) == 0 {
+		return 0
+	}
+	if slices.Contains(holders, reason.From) {
+		return reason.From
+	}
+	return holders[0]
 }
 
 // facts is what happened at a node to a value that its final read lacks. A copy is a packet to the node that names the
@@ -184,7 +198,7 @@ func (e *Explainer) reason(f *facts) Reason {
 		r.Text += e.describeReceipt(f)
 		return r
 
-	case !e.isRecorded(e.nodes[f.node-1].final.BeganAt):
+	case !e.h.IsRecorded(e.nodes[f.node-1].final.BeganAt):
 		words := "unknown: the record of messages was full at " + history.Time(e.h.TruncatedAt)
 		return Reason{Kind: Unknown, Text: words}
 
@@ -219,11 +233,8 @@ func (e *Explainer) reason(f *facts) Reason {
 // aboutPacket returns a reason that mentions a packet. The format must have two %s verbs, for the name of the
 // packet's sender and for the time at.
 func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Duration, format string) Reason {
-	sender := e.h.Service(p)
-	if sender == "" {
-		sender = e.h.Names.Name(int(p.From))
-	}
-	return Reason{Kind: kind, Text: fmt.Sprintf(format, sender, history.Time(at)), From: senderNode(p), At: at}
+	words := fmt.Sprintf(format, e.h.SenderName(p), history.Time(at))
+	return Reason{Kind: kind, Text: words, From: senderNode(p), At: at}
 }
 
 // senderNode returns the ID of the node that sent a packet, or 0 if a service sent it.

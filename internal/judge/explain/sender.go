@@ -22,7 +22,7 @@ func (e *Explainer) learn(ev *evidence) {
 		return
 	}
 
-	if len(ev.packets) == 0 && e.isRecorded(ev.hadAt) {
+	if len(ev.packets) == 0 && e.h.IsRecorded(ev.hadAt) {
 		e.hidesValues = true
 	}
 
@@ -90,11 +90,6 @@ func (e *Explainer) isOpaque(packet int) bool {
 	return !t.NamesValues && t.MaxSize-t.MinSize > maxSizeSpread
 }
 
-// isRecorded reports whether the history has all packets up to a time.
-func (e *Explainer) isRecorded(at time.Duration) bool {
-	return e.h.TruncatedAt == 0 || at < e.h.TruncatedAt
-}
-
 // cause returns the index of the packet that brought a value to a node. It returns -1 if the sender is not certain,
 // or is a service.
 func (e *Explainer) cause(ev *evidence) int {
@@ -124,7 +119,7 @@ func (e *Explainer) cause(ev *evidence) int {
 		alternatives = append(alternatives, candidates...)
 		hadBy = ev.hadAt // 0 if no read returned the value
 	}
-	if hadBy == 0 || !e.isRecorded(hadBy) { // the packets up to that time cannot all be listed
+	if hadBy == 0 || !e.h.IsRecorded(hadBy) { // the packets up to that time cannot all be listed
 		return -1
 	}
 

@@ -22,6 +22,7 @@ type History struct {
 	Services   []string               // the names of the services; see Packet.From
 	DropCauses []string               // the texts of the faults that dropped packets; see Packet.Cause
 	Types      map[uint16]*PacketType // the packet types, by Packet.Type
+	Copied     map[time.Duration]bool // the packets that a link has duplicated, by their SentAt, which is unique
 
 	// TruncatedAt is when Packets reached its size limit, or 0. Packets that were sent later are missing.
 	TruncatedAt time.Duration
@@ -36,11 +37,13 @@ type Operation struct {
 	Outcome          Outcome
 	Failure          string // what went wrong, such as "no reply within 5s"; "" if the outcome is OK
 	IsDisturbed      bool   // a fault crashed or paused the node while the request was open
+	IsUnanswered     bool   // the timeout of the client passed without any reply
 
 	Argument int // the index of an added value, or the delta of a counter
 
 	Values               Set     // the result of a read of a set, without the invented values
 	Invented, Duplicated Samples // the wrong entries in a read of a set
+	Repeated             Set     // the values that a read of a set has more than once
 	Count                int64   // the result of a read of a counter
 	Reply                string  // the beginning of a generated ID, or of an echo that differs from the request
 	Digest               string  // a hash of a generated ID
@@ -139,12 +142,13 @@ type Packet struct {
 	SentAt      time.Duration
 	EndedAt     time.Duration // when the packet arrived or was dropped; 0 if it is in flight
 	NamedValues Set           // the values that occur in the body; see Named
-	Body        string        // the beginning of the body, safe to print
+	Body        string        // the body with its long fields shortened, safe to print
 }
 
-// PacketType describes the recorded packets of one type.
+// PacketType describes the packets of one type.
 type PacketType struct {
 	Name             string // the type field of the bodies
+	Count            int    // the number of packets, including those that were not recorded
 	MinSize, MaxSize int    // the sizes of the smallest and the largest body, in bytes
 	NamesValues      bool   // at least one packet of this type names a value
 }
@@ -178,4 +182,33 @@ func (h *History) Service(p *Packet) string {
 		return ""
 	}
 	return h.Services[-1-p.From] // see Packet.From
+}
+
+// SenderName returns the name of the node or the service that sent a packet.
+func (h *History) SenderName(p *Packet) string {
+	if p.IsFromService() {
+		return h.Service(p)
+	}
+	return h.Names.Name(int(p.From))
+}
+
+// TypeName returns the type field of a packet's body, or "".
+func (h *History) TypeName(p *Packet) string {
+	if t := h.Types[p.Type]; t != nil {
+		return t.Name
+	}
+	return ""
+}
+
+// IsRecorded reports whether the history has all packets up to a time.
+func (h *History) IsRecorded(at time.Duration) bool { return h.TruncatedAt == 0 || at < h.TruncatedAt }
+
+// LastLines is the last message that a process wrote, and the messages that it was given just before and after.
+type LastLines struct{ InputBefore, Output, InputAfter Line }
+
+// Line is a message that a process wrote or was given. Its Body is "" if there is no such message.
+type Line struct {
+	At   time.Duration // 0 during the setup
+	Peer string        // the name of the receiver or the sender
+	Body string        // as in Packet
 }
