@@ -347,7 +347,7 @@ func TestReport(t *testing.T) {
 	require.NoError(t, json.Unmarshal(encoded, &fields))
 	assert.ElementsMatch(t, strings.Fields("valid problems warnings operations values latency_ms final_reads limits "+
 		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms cause"),
-slices.Collect(maps.Keys(fields)))
+		slices.Collect(maps.Keys(fields)))
 }
 
 func TestReportSaysWhichNodesAFaultHit(t *testing.T) {

@@ -33,6 +33,7 @@ type judgeOptions struct {
 	webUI webUIFlags
 	echo  echoed
 
+	repeats    int       // the value of --repeat
 	searchRuns int       // the number of runs of --search; 0 without that flag
 	crashes    bool      // the search may also crash nodes
 	began      time.Time // when the command began, for the JUnit report
@@ -68,7 +69,7 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	o.addLimitFlags(fs)
 
 	fs.Var(optionalFlag(&o.Value, "number", readWorkloadValue), "value",
-		"`value` to explain and show (default: the first lost one, or else the slowest)")
+		"`value` to explain and show (default: the first lost or duplicated one, or else the slowest)")
 	fs.Var(durationFlag(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
 		"arrive; these reads affect no figure")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
@@ -84,6 +85,8 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 		"look for a failure in this number of short `RUNS` with random faults (default "+defaultRuns+")")
 	searchFlag.NoOptDefVal = defaultRuns
 	fs.BoolVar(&o.crashes, "crashes", false, "let the search also crash a node, which restarts empty")
+	fs.Var(flags.Int(&o.repeats, 1, 1, judge.MaxOperations), "repeat",
+		"make the same run up to this `number` of times; the first that is not valid ends them")
 	fs.VarP(flags.Choice(&c.output, outputText, outputJSON, outputJUnit), "output", "o",
 		"output `format`: text, json or junit")
 
@@ -92,7 +95,7 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 		settings.ProtocolSection: "*",
 		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value " +
 			"queue-clients *",
-		settings.RunSection: "search crashes scenario preset *",
+		settings.RunSection: "search crashes repeat scenario preset *",
 	}
 	groupFlags(cmd, scenarioFlagGroups(sections,
 		flagGroup{"Grading Flags:", gradingFlags + " output"},

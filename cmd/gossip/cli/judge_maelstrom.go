@@ -303,7 +303,9 @@ func (m *maelstromTest) checkRequired() error {
 			WithHint("write --bin ./node, or --bin python3 -- node.py")
 	}
 
-	for _, kind := range m.nemesis {
+	for i, word := range m.nemesis {
+		kind := strings.TrimSpace(word) // Maelstrom allows spaces around the commas
+		m.nemesis[i] = kind
 		if !slices.Contains(judge.NemesisKinds(), kind) {
 			return problem.Usagef("unknown --nemesis %q", kind).
 				WithHint("the kinds are " + text.And(judge.NemesisKinds()))
@@ -352,24 +354,16 @@ func readNodesFile(path string) ([]string, error) {
 	return names, nil
 }
 
-// runTests makes the runs of --test-count, each with its own random faults. It stops at the first run that is not
-// valid, and returns the result of the last run that it made.
+// runTests makes the runs of --test-count, each with the next seed and its own random faults.
 func (m *maelstromTest) runTests(ctx context.Context, c *cli) (*judge.Result, error) {
 	given := m.Faults
+	firstSeed := m.Spec.Seed
 	nemesis := judge.Nemesis{Kinds: m.nemesis, Interval: durationOfSeconds(m.interval)}
-	for number := 1; ; number++ {
+
+	return m.judgeUntilFailure(ctx, c, m.testCount, func(number int) error {
+		m.Spec.Seed = firstSeed + uint64(number-1)
 		drawn, err := nemesis.Draw(&m.Config)
-		if err != nil {
-			return nil, err
-		}
 		m.Faults = slices.Concat(given, drawn)
-
-		result, err := m.judge(ctx, c)
-		if err != nil || !result.IsValid || number == m.testCount {
-			return result, err
-		}
-
-		c.noteUnlessJSON("run %d of %d, with seed %d, is valid", number, m.testCount, m.Spec.Seed)
-		m.Spec.Seed++
-	}
+		return err
+	})
 }

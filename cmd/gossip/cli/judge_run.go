@@ -20,6 +20,23 @@ import (
 // messageLog is the name of the file that records all messages, in the directory of --logs.
 const messageLog = "messages.jsonl"
 
+// judgeUntilFailure makes up to count runs, and calls prepare with the number of each run before it begins. It stops at
+// the first run that is not valid, and returns the result of the last run that it made.
+func (o *judgeOptions) judgeUntilFailure(ctx context.Context, c *cli, count int,
+	prepare func(number int) error) (*judge.Result, error) {
+	for number := 1; ; number++ {
+		if err := prepare(number); err != nil {
+			return nil, err
+		}
+
+		result, err := o.judge(ctx, c)
+		if err != nil || !result.IsValid || number == count {
+			return result, err
+		}
+		c.noteUnlessJSON("run %d of %d, with seed %d, is valid", number, count, o.Spec.Seed)
+	}
+}
+
 // judge runs the program once. It shows the progress, unless the output of the nodes is echoed.
 func (o *judgeOptions) judge(ctx context.Context, c *cli) (*judge.Result, error) {
 	cfg := o.Config

@@ -39,7 +39,7 @@ func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error 
 	if o.searchRuns > 0 {
 		return o.search(ctx, c, topology)
 	}
-	result, err := o.judge(ctx, c)
+	result, err := o.judgeUntilFailure(ctx, c, o.repeats, func(int) error { return nil })
 	return o.conclude(ctx, c, result, err)
 }
 
@@ -78,6 +78,7 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 			Latency:     isGiven("latency"),
 			Loss:        isGiven("loss"),
 			Recovery:    isGiven("recovery"),
+			Timeout:     isGiven("timeout"),
 		},
 	}
 
@@ -87,7 +88,7 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 	if !s.Fixed.Recovery {
 		s.Base.Recovery = search.DefaultRecovery
 	}
-	if !isGiven("timeout") {
+	if !s.Fixed.Timeout {
 		s.Base.Timeout = search.DefaultTimeout
 	}
 

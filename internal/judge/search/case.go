@@ -144,8 +144,8 @@ func (o *Options) config(c testCase) (cfg judge.Config, err error) {
 	return cfg, nil
 }
 
-// command returns the command line that runs a case.
-func (o *Options) command(c testCase, recovery time.Duration) string {
+// command returns the command line that runs a case up to the given number of times.
+func (o *Options) command(c testCase, w waits, times int) string {
 	words := []string{"gossip", "judge"}
 	if o.Fixed.Topology != nil {
 		words = append(words, o.Fixed.Topology...)
@@ -173,8 +173,8 @@ func (o *Options) command(c testCase, recovery time.Duration) string {
 
 	addUnless(base.Network.Loss == 0, "--loss", new(flags.Fraction(base.Network.Loss)))
 	addUnless(base.Network.Duplicate == 0, "--duplicate", new(flags.Fraction(base.Network.Duplicate)))
-	addUnless(recovery == defaults.Recovery, "--recovery", recovery)
-	addUnless(base.Timeout == defaults.Timeout, "--timeout", base.Timeout)
+	addUnless(w.recovery == defaults.Recovery, "--recovery", w.recovery)
+	addUnless(w.timeout == defaults.Timeout, "--timeout", w.timeout)
 	addUnless(base.InitTimeout == defaults.InitTimeout, "--init-timeout", base.InitTimeout)
 	addUnless(base.FirstValue == defaults.FirstValue, "--first-value", base.FirstValue)
 	addUnless(base.Probe == 0, "--probe", base.Probe)
@@ -182,6 +182,7 @@ func (o *Options) command(c testCase, recovery time.Duration) string {
 		words = append(words, "--queue-clients")
 	}
 
+	addUnless(times == 1, "--repeat", times)
 	words = append(words, "--seed", fmt.Sprint(c.seed), "--")
 	words = append(words, base.Program...)
 	return judge.CommandLine(words)
@@ -189,5 +190,6 @@ func (o *Options) command(c testCase, recovery time.Duration) string {
 
 // String describes the size of a case, for progress reports.
 func (c testCase) String() string {
-	return fmt.Sprintf("%s, %s, %v", text.Amount(c.nodes, "node"), text.Amount(len(c.faults), "fault"), c.duration)
+	return fmt.Sprintf("%s, %s, %v at rate %v, latency %v", text.Amount(c.nodes, "node"),
+		text.Amount(len(c.faults), "fault"), c.duration, c.rate, c.latency)
 }

@@ -4,13 +4,13 @@
 //	result.Failure.Command // if Failure is not nil
 //
 // The search draws many short cases from a seed (draw.go), and runs several at once (explore.go). It shrinks the first
-// case that fails, and repeats the shrunk case to see how often it fails (shrink.go).
+// case that fails (shrink.go, reduce.go), and repeats the shrunk case to see how often it fails.
 //
-// The search must never make a correct program fail. So every fault ends, and the program then gets a long recovery
-// time. A run is stalled while its reads come no closer to being complete. A stalled run fails only when the long
-// recovery time is over.
+// The search must never make a correct program fail. So every fault ends, and the program then gets a long time to
+// recover. A run is stalled while its reads come no closer to being complete, and fails only when the stall reaches a
+// limit (pace.go).
 //
-// To save time, the shrinking runs its cases with a short recovery time. It also begins before any run has failed, as
-// soon as a run has stalled for the short recovery time; such a run is called a suspect. Only runs with the long
-// recovery time are reported.
+// The search does not wait idly for that limit. A run that has stalled for some seconds is a suspect (suspect.go): the
+// search shrinks it, and says what is wrong with it so far. The shrinking uses quick runs, whose recovery is short, and
+// so does the command that is reported. A quick run never decides the verdict.
 package search

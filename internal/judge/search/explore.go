@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"context"
 	"sync"
-	"time"
+	"sync/atomic"
 
 	"gossip/internal/base/text"
+	"gossip/internal/judge"
 )
 
 // maxOverloadsAlone is the number of inconclusive runs in a row at which the search gives up. A run counts only if it
@@ -23,17 +24,21 @@ type exploration struct {
 	passes         []testCase // the cases that have passed
 	repeated       int        // the number of inconclusive runs that were repeated
 	overloadsAlone int        // the inconclusive runs since the last pass that count toward maxOverloadsAlone
-	lastOverload   *trial     // the run after which the search gave up; nil if it has not given up
+	hasGivenUp     bool       // overloadsAlone has reached maxOverloadsAlone
 
-	// shrinking is the shrinking of a suspect, or nil. A suspect is a run that has stalled, but has not failed yet.
-	shrinking *shrinking
+	// unsettled is the inconclusive run that keeps the search from passing, or nil. That is the first one that got as
+	// far as its workload, or else the one after which the search gave up.
+	unsettled *trial
+
+	suspect   *suspect    // nil if there is none
+	hasFailed atomic.Bool // a run has failed, so the verdict is no longer pending
 }
 
-// shrinking is a call of searcher.shrink that is in progress.
-type shrinking struct {
-	number int // the number of the run that is being shrunk
-	cancel context.CancelFunc
-	result chan repeats
+// stalledRun is a run that waits until the exploration has looked at its stall.
+type stalledRun struct {
+	*trial
+	stall   judge.Stall
+	handled chan struct{}
 }
 
 // run returns the first run that fails, or nil if all pass or the search gives up. Before it returns, it cancels the
@@ -45,27 +50,29 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 	defer cancel()
 
 	ended := make(chan *trial, e.Parallel())
-	suspects := make(chan *trial) // runs that are still going, but have stalled for the short recovery time
+	stalls := make(chan stalledRun)
 	runCase := func(planned *trial) {
-		onStall := func() {
+		t := e.tryPatiently(runsCtx, planned.testCase, func(stall judge.Stall) {
+			run := stalledRun{trial: planned, stall: stall, handled: make(chan struct{})}
 			select {
-			case suspects <- planned:
+			case stalls <- run:
+				<-run.handled
 			case <-runsCtx.Done():
 			}
-		}
-		t := e.try(runsCtx, planned.testCase, longRecovery, onStall)
+		})
 		t.number = planned.number
 		ended <- t
 	}
 
-	for len(e.passes) < e.Runs && e.lastOverload == nil {
+	for len(e.passes) < e.Runs && !e.hasGivenUp {
 		for next := e.next(); next != nil; next = e.next() {
 			runs.Go(func() { runCase(next) })
 		}
 
 		select {
-		case t := <-suspects:
-			e.shrinkSuspect(ctx, t)
+		case run := <-stalls:
+			e.handleStall(ctx, run.trial, run.stall)
+			close(run.handled)
 		case t := <-ended:
 			switch t.outcome {
 			case aborted:
@@ -79,10 +86,11 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 	return nil, nil
 }
 
-// next returns the run to begin now, or nil. No run begins during a shrinking, so that the shrinking gets the machine.
+// next returns the run to begin now, or nil. No run begins while there is a suspect, so that
+// the shrinking gets the machine.
 func (e *exploration) next() (t *trial) {
 	switch {
-	case e.running >= e.currentSlots() || e.shrinking != nil:
+	case e.running >= e.currentSlots() || e.suspect != nil:
 		return nil
 	case len(e.pending) > 0:
 		t = e.pending[0]
@@ -100,9 +108,11 @@ func (e *exploration) next() (t *trial) {
 // handleEnd handles a run that has ended without failing.
 func (e *exploration) handleEnd(t *trial) {
 	e.running--
-	if e.shrinking != nil && e.shrinking.number == t.number {
-		e.stopShrinking()
-		e.report(asMilestone, "run %d has not failed; the search goes on", t.number)
+	if s := e.suspect; s != nil && s.number == t.number {
+		e.clearSuspect()
+		if s.isAnnounced.Load() && t.outcome == passed {
+			e.report(asMilestone, "run %d has recovered; the search goes on", t.number)
+		}
 	}
 
 	switch t.outcome {
@@ -114,18 +124,27 @@ func (e *exploration) handleEnd(t *trial) {
 		t.faults = nil
 		e.pending = append(e.pending, t)
 	case overloaded:
-		if t.wasAlone {
-			e.overloadsAlone++
-		}
-		if e.overloadsAlone == maxOverloadsAlone {
-			e.lastOverload = t
-			return
-		}
-		e.pending = append(e.pending, t)
-		e.repeated++
-		e.report(asMilestone, "run %d is inconclusive, because the machine was overloaded; it will be repeated",
-			t.number)
+		e.handleOverload(t)
 	}
+}
+
+// handleOverload repeats an inconclusive run, unless the search gives up. If the repetition fails, that settles the run.
+// If it passes, that settles nothing: a bug need not show in every run of a case.
+func (e *exploration) handleOverload(t *trial) {
+	if t.wasAlone {
+		e.overloadsAlone++
+	}
+	e.hasGivenUp = e.overloadsAlone == maxOverloadsAlone
+	if t.hasBegun || e.hasGivenUp {
+		e.unsettled = cmp.Or(e.unsettled, t)
+	}
+	if e.hasGivenUp {
+		return
+	}
+
+	e.pending = append(e.pending, t)
+	e.repeated++
+	e.report(asMilestone, "run %d is inconclusive, because the machine was overloaded; it will be repeated", t.number)
 }
 
 // reportPasses reports how many runs have passed. Each further tenth of the runs is a milestone, except the last.
@@ -134,43 +153,4 @@ func (e *exploration) reportPasses() {
 	tenths := func(passes int) int { return passes * 10 / e.Runs }
 	isMilestone := tenths(count) > tenths(count-1) && count < e.Runs
 	e.report(isMilestone, "%s of %s passed", text.Thousands(count), text.Count(e.Runs, "run"))
-}
-
-// shrinkSuspect begins to shrink a run that is stalled, unless another run is being shrunk.
-func (e *exploration) shrinkSuspect(ctx context.Context, t *trial) {
-	if e.shrinking != nil {
-		return
-	}
-	e.report(asMilestone, "run %d is a suspect: its reads have made no progress for %v; it fails after %v", t.number,
-		e.recovery(shortRecovery).Round(time.Second), e.recovery(longRecovery))
-
-	ctx, cancel := context.WithCancel(ctx)
-	s := &shrinking{number: t.number, cancel: cancel, result: make(chan repeats, 1)}
-	e.shrinking = s
-	go func() { s.result <- e.shrink(ctx, t.testCase) }() // stopShrinking or shrinkFailure waits for this goroutine
-}
-
-func (e *exploration) stopShrinking() {
-	if s := e.shrinking; s != nil {
-		s.cancel()
-		<-s.result
-		e.shrinking = nil
-	}
-}
-
-// shrinkFailure returns the shrunk case for first, the first run that has failed. If a suspect is being shrunk,
-// shrinkFailure waits for the result. It uses that result if the suspect was first itself, or if the result also fails
-// and is no larger than first. Otherwise it shrinks first.
-func (e *exploration) shrinkFailure(ctx context.Context, first *trial) repeats {
-	if s := e.shrinking; s != nil {
-		defer s.cancel()
-		e.shrinking = nil
-		r := <-s.result
-
-		isNoLarger := r.nodes <= first.nodes && len(r.faultTexts()) <= len(first.faultTexts())
-		if s.number == first.number || (r.failures > 0 && isNoLarger) {
-			return r
-		}
-	}
-	return e.shrink(ctx, first.testCase)
 }

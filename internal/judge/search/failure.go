@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,9 +25,9 @@ const (
 type Failure struct {
 	Run          int    `json:"run"`           // the number of the first run that failed
 	FirstCommand string `json:"first_command"` // the command line of that run
-	Command      string `json:"command"`       // the shrunk command line; FirstCommand if no smaller case fails
+	Command      string `json:"command"`       // the command line that repeats the shrunk case until it fails
 
-	Repeats  int    `json:"repeats"`          // how often Command was run; 0 after an interruption
+	Repeats  int    `json:"repeats"`          // how often the shrunk case was run; 0 after an interruption
 	Failures int    `json:"failures"`         // how many of these runs failed
 	Record   string `json:"record,omitempty"` // the directory with the saved files; "" if saving failed
 
@@ -35,27 +36,27 @@ type Failure struct {
 	Error  string        `json:"error,omitempty"`
 	Err    error         `json:"-"`
 
-	SaveErr error  `json:"-"` // why saving the record failed
-	logs    string // the temporary directory with the logs of the failed run
+	SaveErr   error  `json:"-"` // why saving the record failed
+	logs      string // the temporary directory with the logs of the failed run
+	frequency string // how often Command fails, in words
+	name      string // the default name of the directory for the record
 }
 
-// setFailure marks the result as invalid, and sets r.Failure. first is the first run of the search that failed, and
-// shrunk holds the runs of the shrunk case. The Failure shows a failed run from shrunk, or first if there is none.
-func (r *Result) setFailure(s *searcher, first *trial, shrunk repeats) {
-	command := func(c testCase) string { return s.command(c, s.recovery(longRecovery)) }
-	shown := cmp.Or(shrunk.example, first)
+// setFailure marks the result as invalid, and sets r.Failure. first is the first run of the search that failed. The
+// Failure shows a failed run of the shrunk case, or first if there is none.
+func (r *Result) setFailure(s *searcher, first *trial, small shrunk) {
+	shown := cmp.Or(small.example, first)
 	f := &Failure{
 		Run:          first.number,
-		FirstCommand: command(first.testCase),
-		Command:      command(shown.testCase),
+		FirstCommand: s.command(first.testCase, s.patientWaits(), 1),
+		Command:      s.repeatCommand(small),
+		Repeats:      small.runs,
+		Failures:     small.failures,
 		Result:       shown.result,
 		Err:          shown.err,
 		logs:         shown.logs,
-	}
-	// The counts of shrunk apply only if they are about the command that is reported.
-	if shrunk.runs > 0 && command(shrunk.testCase) == f.Command {
-		f.Repeats = shrunk.runs
-		f.Failures = shrunk.failures
+		frequency:    small.describe("this"),
+		name:         fmt.Sprintf("judge-failure-%s-seed-%d", first.symptom(), r.Seed),
 	}
 	if f.Err != nil {
 		f.Error = f.Err.Error()
@@ -63,36 +64,38 @@ func (r *Result) setFailure(s *searcher, first *trial, shrunk repeats) {
 
 	r.Outcome = judge.Invalid
 	r.IsValid = false
+	r.Unsettled = nil
 	r.Failure = f
 }
 
-// writeText writes the report of the failed run, and the command that repeats it. A run that ended with an error has
-// no report.
-func (f *Failure) writeText(p text.Page) error {
+// writeText writes the verdict, its cause, and the command that repeats the failure.
+func (f *Failure) writeText(p text.Page) {
+	writeVerdict(p, judge.Invalid, f.Result, judge.Summarize(f.Result, f.Err))
 	if f.Result != nil {
-		p.Typed = nil // the flags of the search are not those of the run
-		if err := f.Result.WriteText(p); err != nil {
-			return err
-		}
-		p.Printf("\n")
+		messages := "The messages of this run: " + f.Result.DescribeMessages() + "."
+		p.Printf("%s\n", strings.Join(text.Wrap(messages, text.Width), "\n"))
 	}
 
-	subject := "This smaller run"
-	if f.Command == f.FirstCommand {
-		subject = "It"
-	}
-	outcome := "was not repeated"
-	if f.Repeats > 0 {
-		outcome = fmt.Sprintf("fails %d of %s", f.Failures, text.Count(f.Repeats, "time"))
-	}
-	words := fmt.Sprintf("Run %d of the search failed. %s %s:", f.Run, subject, outcome)
-
-	command := text.FoldCommand(text.Printable(f.Command))
-	command = strings.ReplaceAll(command, text.NoBreak, " ")
-	p.Printf("%s\n\n%s\n", words, text.Indent(command))
+	f.writeCommand(p)
 	if f.Record != "" {
-		p.Printf("\nIts report, logs and messages are in %s\n", text.Printable(f.Record))
+		p.Printf("Its report, logs and messages are in %s\n", text.Printable(f.Record))
 	}
+}
+
+func (f *Failure) writeCommand(p text.Page) {
+	writeCommand(p, fmt.Sprintf("Run %d of the search failed; %s:", f.Run, f.frequency), f.Command)
+}
+
+// writeReport writes the file reportFile: the whole report or the error of the failed run, and its command.
+func (f *Failure) writeReport(out io.Writer) error {
+	p := text.Page{Writer: out}
+	if f.Err != nil {
+		text.WriteError(out, f.Error, problem.HintOf(f.Err))
+	} else if err := f.Result.WriteText(p); err != nil {
+		return err
+	}
+
+	f.writeCommand(p)
 	return nil
 }
 
@@ -100,7 +103,7 @@ func (f *Failure) writeText(p text.Page) error {
 // f.Record or f.SaveErr.
 func (f *Failure) save(dir string) {
 	if dir == "" {
-		dir, f.SaveErr = os.MkdirTemp(".", "judge-failure-")
+		dir, f.SaveErr = createDir(f.name)
 		if f.SaveErr != nil {
 			return
 		}
@@ -112,6 +115,18 @@ func (f *Failure) save(dir string) {
 	}
 }
 
+// createDir creates a directory with the given name, or with a number appended if the name is taken.
+func createDir(name string) (string, error) {
+	dir := name
+	for number := 2; ; number++ {
+		err := os.Mkdir(dir, 0o700)
+		if !errors.Is(err, fs.ErrExist) {
+			return dir, err
+		}
+		dir = fmt.Sprintf("%s-%d", name, number)
+	}
+}
+
 func (f *Failure) writeRecord(dir string) error {
 	logs, readErr := os.ReadDir(f.logs)
 	mkdirErr := os.MkdirAll(dir, 0o777)
@@ -120,12 +135,7 @@ func (f *Failure) writeRecord(dir string) error {
 	}
 
 	files := make(map[string]func(io.Writer) error) // the function that writes each file, by name
-	files[reportFile] = func(out io.Writer) error {
-		if f.Err != nil {
-			text.WriteError(out, f.Error, problem.HintOf(f.Err))
-		}
-		return f.writeText(text.Page{Writer: out})
-	}
+	files[reportFile] = f.writeReport
 	if f.Result != nil && f.Result.Explanation != nil {
 		files[TraceFile] = f.Result.WriteTrace
 	}

@@ -28,10 +28,19 @@ type Result struct {
 	Faults   map[string]int `json:"faults"` // for each kind of fault, how many of the runs that passed had it
 	NotTried []string       `json:"not_tried"`
 
-	Failure *Failure `json:"failure,omitempty"`
+	Failure   *Failure   `json:"failure,omitempty"`
+	Unsettled *Unsettled `json:"unsettled,omitempty"` // nil unless the search is inconclusive
 
-	elapsed  time.Duration
-	overload string // why the last run was inconclusive, if the search gave up
+	elapsed time.Duration
+}
+
+// Unsettled is a run that did not pass, possibly because of the load of the machine.
+type Unsettled struct {
+	Run     int    `json:"run"`
+	Text    string `json:"text"` // what was wrong with the run, in one line
+	Command string `json:"command"`
+
+	result *judge.Result // nil if the run has ended with an error
 }
 
 // result describes the runs that have passed.
@@ -47,10 +56,11 @@ func (e *exploration) result() *Result {
 		Tried:    e.describeTried(),
 		Faults:   make(map[string]int),
 	}
-	if e.lastOverload != nil {
+	if t := e.unsettled; t != nil {
 		r.Outcome = judge.Inconclusive
 		r.IsValid = false
-		r.overload = e.lastOverload.summary()
+		command := e.command(t.testCase, e.patientWaits(), 1)
+		r.Unsettled = &Unsettled{Run: t.number, Text: t.summary(), Command: command, result: t.result}
 	}
 
 	for _, c := range e.passes {
@@ -130,48 +140,77 @@ func (r *Result) Summary() string {
 	if r.Failure != nil {
 		return judge.Summarize(r.Failure.Result, r.Failure.Err)
 	}
-	return cmp.Or(r.overload, string(judge.Valid))
+	if r.Unsettled != nil {
+		return r.Unsettled.Text
+	}
+	return string(judge.Valid)
 }
 
-// WriteText writes the failure, or else what was tried.
+// WriteText writes the verdict, and then the failure, the unsettled run, or what was tried.
 func (r *Result) WriteText(p text.Page) error {
-	if r.Failure != nil {
-		return r.Failure.writeText(p)
+	switch {
+	case r.Failure != nil:
+		r.Failure.writeText(p)
+		return nil
+	case r.Unsettled != nil:
+		r.writeUnsettled(p)
+		return nil
+	}
+
+	// Suppose that a bug shows in the fraction p of all runs. The search then misses it with the probability
+	// (1-p)^Passed. percent is the p at which that probability is 5%.
+	const missProbability = 0.05
+	percent := 100 * (1 - math.Pow(missProbability, 1/float64(r.Passed)))
+	p.Printf("verdict: %s\n  This is no proof: a bug that shows in less than %.2g%% of such runs may remain.\n\n",
+		r.Outcome, percent)
+
+	runs := fmt.Sprintf("%s passed in %v", text.Thousands(r.Passed), r.elapsed.Round(time.Second))
+	if r.Repeated > 0 {
+		runs += ", " + text.Thousands(r.Repeated) + " repeated because the machine was overloaded"
+	}
+	var faults []string
+	for _, kind := range faultKinds() {
+		if r.Faults[kind] > 0 {
+			faults = append(faults, kind+" in "+text.Count(r.Faults[kind], "run"))
+		}
 	}
 
 	var table text.Table
 	table.Row("program", text.Printable(judge.CommandLine(r.Program)))
 	table.Row("search", fmt.Sprintf("%s, seed %d", r.Workload, r.Seed))
-	runs := fmt.Sprintf("%s passed in %v", text.Thousands(r.Passed), r.elapsed.Round(time.Second))
-	if r.Repeated > 0 {
-		runs += ", " + text.Thousands(r.Repeated) + " repeated because the machine was overloaded"
-	}
 	table.Row("runs", runs)
+	table.Row("tried", strings.Join(r.Tried, "; "))
+	table.Row("faults", cmp.Or(strings.Join(faults, ", "), "none"))
+	table.Row("not tried", strings.Join(r.NotTried, ", "))
+	return table.Write(p)
+}
 
-	if r.IsValid {
-		var faults []string
-		for _, kind := range faultKinds() {
-			if r.Faults[kind] > 0 {
-				faults = append(faults, kind+" in "+text.Count(r.Faults[kind], "run"))
-			}
-		}
-		table.Row("tried", strings.Join(r.Tried, "; "))
-		table.Row("faults", cmp.Or(strings.Join(faults, ", "), "none"))
-		table.Row("not tried", strings.Join(r.NotTried, ", "))
-	}
-	if err := table.Write(p); err != nil {
-		return err
-	}
+func (r *Result) writeUnsettled(p text.Page) {
+	u := r.Unsettled
+	writeVerdict(p, r.Outcome, u.result, u.Text)
 
-	conclusion := "The machine was too loaded to decide, even with one run at a time."
-	if r.IsValid {
-		// Suppose that a bug shows in the fraction p of all runs. The search then misses it with the probability
-		// (1-p)^Passed. percent is the p at which that probability is 5%.
-		const missProbability = 0.05
-		percent := 100 * (1 - math.Pow(missProbability, 1/float64(r.Passed)))
-		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.",
-			percent)
+	words := fmt.Sprintf("%s passed, but run %d did not, and the machine was too busy to tell why. Repeat it:",
+		text.Count(r.Passed, "run"), u.Run)
+	writeCommand(p, words, u.Command)
+}
+
+// writeVerdict writes an outcome and the problems of a run. If the run has no result, it writes the summary instead.
+func writeVerdict(p text.Page, outcome judge.Outcome, result *judge.Result, summary string) {
+	p.Printf("verdict: %s\n", outcome)
+	if result == nil {
+		p.Printf("%s\n", text.Indent(strings.Join(text.Wrap(summary, text.Width-2), "\n")))
+		return
 	}
-	p.Printf("\nverdict: %s\n  %s\n", r.Outcome, conclusion)
-	return nil
+	result.WriteProblems(p)
+}
+
+// writeCommand writes a command line below the sentences that introduce it.
+func writeCommand(p text.Page, words, command string) {
+	p.Printf("\n%s\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"), foldCommand(command))
+}
+
+// foldCommand returns a command line in indented lines that fit a terminal.
+func foldCommand(command string) string {
+	folded := text.FoldCommand(text.Printable(command))
+	return text.Indent(strings.ReplaceAll(folded, text.NoBreak, " "))
 }

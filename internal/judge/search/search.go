@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -61,6 +60,7 @@ type Fixed struct {
 	Nodes, Duration, Rate, Concurrency, Latency, Loss bool
 
 	Recovery bool // the recovery time does not grow for a slow program
+	Timeout  bool // quick runs keep the timeout too
 }
 
 // searcher is the state of a search.
@@ -76,9 +76,7 @@ type searcher struct {
 
 	mu    sync.Mutex
 	slots int // how many runs the machine can handle at once
-
-	// longestStall is the longest time for which the reads of any run made no progress, and then made progress again.
-	longestStall time.Duration
+	pace  pace
 }
 
 // Run searches for a failure. It returns an error if the program cannot be run or fails its setup, or if ctx ends
@@ -93,7 +91,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 
 	began := time.Now()
 	e := &exploration{searcher: s}
-	defer e.stopShrinking()
+	defer e.clearSuspect()
 	failed, err := e.run(ctx) // the first run that has failed; nil if all have passed
 	if err != nil {
 		return nil, err
@@ -102,15 +100,14 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	r := e.result()
 	if failed != nil && !failed.hasBegun {
 		// The run has failed in its setup. No fault can be the cause, so there is nothing to shrink.
-		r.setFailure(s, failed, repeats{})
+		unshrunk := shrunk{repeats: repeats{testCase: failed.testCase}, goal: goal{waits: s.patientWaits()}}
+		r.setFailure(s, failed, unshrunk)
 		if o.RecordDir != "" {
 			r.Failure.save(o.RecordDir)
 		}
 		return nil, failed.err
 	}
 	if failed != nil {
-		s.report(asMilestone, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
-			failed.number, strings.TrimPrefix(failed.summary(), "invalid: "))
 		r.setFailure(s, failed, e.shrinkFailure(ctx, failed))
 		r.Failure.save(o.RecordDir)
 	}
@@ -135,36 +132,4 @@ func (s *searcher) currentSlots() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.slots
-}
-
-// The values of the argument isLong, which selects a recovery time.
-const (
-	longRecovery  = true
-	shortRecovery = false
-)
-
-// recovery returns the long or the short recovery time, which is how long the reads of a run may stall. Both times
-// grow with the longest stall that the program has recovered from. They are multiples of that stall, because a node
-// that sends to random peers occasionally needs much longer than usual.
-func (s *searcher) recovery(isLong bool) time.Duration {
-	const (
-		shortFactor = 2
-		minShort    = 5 * time.Second
-		longFactor  = 8
-		maxLong     = 10 * time.Minute
-	)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-
-	long := s.Base.Recovery
-	if !s.Fixed.Recovery {
-		grown := min(longFactor*s.longestStall, maxLong).Round(time.Second)
-		long = max(long, grown)
-	}
-	if isLong {
-		return long
-	}
-
-	short := max(shortFactor*s.longestStall, minShort)
-	return min(short, long)
 }

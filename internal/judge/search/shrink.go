@@ -1,16 +1,17 @@
 package search
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"math"
 	"slices"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"gossip/internal/judge"
-	"gossip/internal/model/link"
-	"gossip/topology"
+	"gossip/internal/base/text"
 )
 
 // A seed does not fix the timing of a program, so a case fails only in some of its runs, and has to be repeated.
@@ -19,7 +20,15 @@ const (
 	candidateRepeats = 4 // how often each smaller candidate is run, if the machine can handle that many runs at once
 )
 
-// repeats is the result of running one case several times. Inconclusive runs do not count.
+// The search looks for smaller cases for shrinkTime. For a slow program, it looks for minShrinkSteps times the recovery
+// of a quick run, if that is longer.
+const (
+	shrinkTime     = 30 * time.Second
+	minShrinkSteps = 3
+)
+
+// repeats is the result of running one case several times. Inconclusive runs do not count, and a failure counts only
+// if it has the symptom that is sought.
 type repeats struct {
 	testCase
 	runs, failures int
@@ -31,50 +40,74 @@ func (r repeats) failsAtAll() bool { return r.failures > 0 }
 // failsOften reports whether at least half of the runs failed.
 func (r repeats) failsOften() bool { return r.failures > 0 && 2*r.failures >= r.runs }
 
-// shrink looks for a smaller form of a failing case. It runs that form several times with the long recovery, and
-// returns the result. If no smaller case fails, it does the same with the original. If ctx ends, it returns what it has
-// found so far.
-func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
-	// Each reducer proposes smaller cases, of which at most one becomes the next step. removeFaults is listed twice,
-	// so that it can remove more faults from its own result.
-	reducers := []func(testCase) []testCase{
-		keepOneFault, removeFaults, removeFaults, s.removeNodes, s.simplifyLinks, s.shorten,
-	}
-	steps := []repeats{{testCase: original}} // each step is smaller than the one before
-	for _, reduce := range reducers {
-		last := steps[len(steps)-1]
-		s.report(asStatus, "shrinking a run of %v", last.testCase)
-		if step, ok := s.chooseSmallest(ctx, reduce(last.testCase)); ok {
-			steps = append(steps, step)
-		}
-	}
+// shrunk is the result of a shrinking. Its example can come from an earlier run of the case than its counts.
+type shrunk struct {
+	repeats
+	goal
+	isSmaller bool // the case is not the original one
+}
 
-	best, isOriginal := s.chooseReliable(ctx, steps)
+// goal says which failure a shrinking must keep, and how long its runs wait for it.
+type goal struct {
+	sought symptom
+	waits  waits
+}
+
+// shrink looks for a smaller form of a failing case, and counts how often that form fails. If ctx ends, it returns what
+// it has found so far. Its steps are milestones while isAnnounced returns true.
+func (s *searcher) shrink(ctx context.Context, original testCase, sought symptom, isAnnounced func() bool) shrunk {
+	g := goal{sought: sought, waits: s.quickWaits(sought)}
+	steps := s.findSteps(ctx, original, g, isAnnounced)
 
 	// Remove the faults that only drop messages if no run has ever dropped a message, because they have had no effect.
 	// This happens with a program that only calls services.
-	if !s.hasDropped.Load() {
-		best.faults = slices.DeleteFunc(slices.Clone(best.faults), timedFault.dropsMessages)
+	last := &steps[len(steps)-1]
+	if len(steps) > 1 && !s.hasDropped.Load() {
+		last.faults = slices.DeleteFunc(slices.Clone(last.faults), timedFault.dropsMessages)
 	}
 
-	s.report(asStatus, "repeating a run of %v, for up to %v", best, s.recovery(longRecovery)+best.duration)
-	r := s.repeatOne(ctx, best, longRecovery)
-	if r.failures == 0 && !isOriginal { // the small case failed only because the short recovery was too short
-		s.report(asStatus, "repeating the first run, because the small one passes")
-		return s.repeatOne(ctx, original, longRecovery)
+	s.report(asStatus, "counting how often a run of %v fails", last.testCase)
+	chosen, counted := s.chooseReliable(ctx, steps, g)
+	counted.example = cmp.Or(counted.example, steps[chosen].example)
+	return shrunk{repeats: counted, goal: g, isSmaller: chosen > 0}
+}
+
+// findSteps returns the original case, followed by ever smaller forms of it that have failed.
+func (s *searcher) findSteps(ctx context.Context, original testCase, g goal, isAnnounced func() bool) []repeats {
+	ctx, cancel := context.WithTimeout(ctx, max(shrinkTime, minShrinkSteps*g.waits.recovery))
+	defer cancel()
+	deadline, _ := ctx.Deadline()
+
+	// Each reducer proposes smaller cases, of which at most one becomes the next step. The reducers that shorten the
+	// runs most come first. removeFaults is listed twice, so that it can remove more faults from its own result.
+	reducers := []func(testCase) []testCase{
+		s.minimize, keepOneFault, s.shorten, s.removeNodes, removeFaults, removeFaults, s.simplifyLinks,
 	}
-	return r
+	steps := []repeats{{testCase: original}}
+	for _, reduce := range reducers {
+		if ctx.Err() != nil {
+			break
+		}
+
+		last := steps[len(steps)-1].testCase
+		s.report(asStatus, "shrinking a run of %v, for up to %v", last, time.Until(deadline).Round(time.Second))
+		if step, ok := s.chooseSmallest(ctx, reduce(last), g); ok {
+			steps = append(steps, step)
+			s.report(isAnnounced(), "shrunk to %v", step.testCase)
+		}
+	}
+	return steps
 }
 
 // chooseSmallest runs candidates that are ordered from small to large. It returns the first candidate that fails
 // often, or else the first that fails at all.
-func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase) (repeats, bool) {
+func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase, g goal) (repeats, bool) {
 	if len(candidates) == 0 {
 		return repeats{}, false
 	}
 
 	slotsEach := max(s.currentSlots()/len(candidates), 1)
-	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), shortRecovery)
+	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), g)
 	if i := slices.IndexFunc(results, repeats.failsOften); i >= 0 {
 		return results[i], true
 	}
@@ -84,64 +117,46 @@ func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase) (r
 	return repeats{}, false
 }
 
-// chooseReliable chooses the step to report, and says whether that is step 0, the original case. It takes the last step
-// if that step was run several times and always failed. Otherwise it runs the steps again, from the last one backward.
-// It stops at a step that fails often, or after going back by maxFallbacks steps. Of the steps that it has run, it
-// takes the one with the most failures.
-func (s *searcher) chooseReliable(ctx context.Context, steps []repeats) (best testCase, isOriginal bool) {
-	const maxFallbacks = 2
+// chooseReliable repeats the last step, and returns its index and the result. If that step has not failed every time so
+// far, it also repeats the step before. It prefers that one if the last step fails seldom, and that one more often.
+func (s *searcher) chooseReliable(ctx context.Context, steps []repeats, g goal) (int, repeats) {
 	last := len(steps) - 1
+	cases := []testCase{steps[last].testCase}
 	isReliable := steps[last].runs > 1 && steps[last].failures == steps[last].runs
-	if last == 0 || isReliable {
-		return steps[last].testCase, last == 0
+	if last > 0 && !isReliable {
+		cases = append(cases, steps[last-1].testCase)
 	}
 
-	chosen := last
-	mostFailures := 0
-	for i := last; i >= max(last-maxFallbacks, 0); i-- {
-		s.report(asStatus, "checking how often a run of %v fails", steps[i].testCase)
-		r := s.repeatOne(ctx, steps[i].testCase, shortRecovery)
-		if r.failures > mostFailures {
-			chosen = i
-			mostFailures = r.failures
-		}
-		if r.failsOften() {
-			break
-		}
+	results := s.repeat(ctx, cases, finalRepeats, g)
+	if len(results) > 1 && !results[0].failsOften() && results[1].failures > results[0].failures {
+		return last - 1, results[1]
 	}
-	return steps[chosen].testCase, chosen == 0
+	return last, results[0]
 }
 
-// repeatOne runs one case finalRepeats times.
-func (s *searcher) repeatOne(ctx context.Context, c testCase, isLong bool) repeats {
-	return s.repeat(ctx, []testCase{c}, finalRepeats, isLong)[0]
-}
-
-// repeat runs each case several times.
-func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLong bool) []repeats {
+// repeat makes several quick runs of each case.
+func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, g goal) []repeats {
 	results := make([]repeats, len(cases))
 	var mu sync.Mutex
 	var runs errgroup.Group
-	if !isLong { // long runs have no limit: they mostly wait, and would take many minutes one after the other
-		runs.SetLimit(s.currentSlots())
-	}
+	runs.SetLimit(2 * s.currentSlots()) // the runs are smaller than those that the slots are meant for
 
 	for i, c := range cases {
 		r := &results[i]
 		r.testCase = c
 		for range times {
 			runs.Go(func() error {
-				t := s.try(ctx, c, isLong, nil)
+				t := s.try(ctx, c, g.waits, nil)
 
 				mu.Lock()
 				defer mu.Unlock()
-				switch t.outcome {
-				case failed:
-					r.runs++
+				if t.outcome == overloaded || t.outcome == aborted {
+					return nil
+				}
+				r.runs++
+				if t.outcome == failed && t.symptom() == g.sought {
 					r.failures++
 					r.example = t
-				case passed, noSuccess:
-					r.runs++
 				}
 				return nil
 			})
@@ -152,134 +167,33 @@ func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLo
 	return results
 }
 
-// The functions below return smaller forms of a case, the smallest first.
+// describe says how often the case fails, as in "this smaller run fails 3 of 8 times". The argument is the first word.
+func (r shrunk) describe(article string) string {
+	subject := article + " quicker run"
+	if r.isSmaller {
+		subject = article + " smaller run"
+	}
 
-// keepOneFault tries the case without faults, and with each fault alone.
-func keepOneFault(c testCase) (smaller []testCase) {
-	if len(c.faults) > 0 {
-		smaller = append(smaller, c.withFaults(nil))
+	switch {
+	case r.runs == 0:
+		return subject + " was not repeated"
+	case r.failures == 0:
+		return fmt.Sprintf("%s fails rarely, in none of %s", subject, text.Count(r.runs, "repetition"))
 	}
-	if len(c.faults) > 1 {
-		for _, f := range c.faults {
-			smaller = append(smaller, c.withFaults([]timedFault{f}))
-		}
-	}
-	return smaller
+	return fmt.Sprintf("%s fails %d of %s", subject, r.failures, text.Count(r.runs, "time"))
 }
 
-// removeFaults tries the case without each half of its faults, and without each single fault.
-func removeFaults(c testCase) (smaller []testCase) {
-	count := len(c.faults)
-	if count <= 2 { // keepOneFault has tried all smaller sets of faults
-		return nil
-	}
+// repeatsToShow returns how many runs it takes to see the failure with a probability of 99%, as a round number.
+func (r repeats) repeatsToShow() int {
+	const missProbability, step, most = 0.01, 5, 50
 
-	addWithout := func(from, to int) {
-		rest := slices.Delete(slices.Clone(c.faults), from, to)
-		smaller = append(smaller, c.withFaults(rest))
-	}
-	if half := count / 2; half > 1 { // a half that is a single fault is covered by the loop below
-		addWithout(half, count)
-		addWithout(0, half)
-	}
-	for i := range count {
-		addWithout(i, i+1)
-	}
-	return smaller
+	// Add half a failure and half a pass, so that the estimate is neither 0 nor 1.
+	chance := (float64(r.failures) + 0.5) / float64(r.runs+1)
+	needed := math.Log(missProbability) / math.Log(1-chance)
+	return min(step*int(math.Ceil(needed/step)), most)
 }
 
-// removeNodes tries the line topology with each smaller number of nodes. A fault that would then hit no node or all
-// nodes hits the last node instead.
-func (o *Options) removeNodes(c testCase) (smaller []testCase) {
-	if o.Fixed.Nodes || o.Fixed.Topology != nil {
-		return nil
-	}
-
-	for nodes := minNodes; nodes < c.nodes; nodes++ {
-		small := c.withFaults(slices.Clone(c.faults))
-		small.topology = topology.Line
-		small.nodes = nodes
-		for i, f := range c.faults {
-			kept := slices.DeleteFunc(slices.Clone(f.nodes), func(id int) bool { return id > nodes })
-			if len(kept) == 0 || len(kept) == nodes {
-				kept = []int{nodes} // the ID of the last node
-			}
-			small.faults[i].nodes = kept
-		}
-		smaller = append(smaller, small)
-	}
-	return smaller
-}
-
-// simplifyLinks tries the case without latency, with a constant latency, and with one client per node.
-func (o *Options) simplifyLinks(c testCase) (smaller []testCase) {
-	latencies := []link.Latency{c.latency}
-	if c.meanLatency > 0 { // the latency was drawn, not given by the user
-		latencies = slices.Compact([]link.Latency{link.Constant(0), link.Constant(c.meanLatency), c.latency})
-	}
-	concurrencies := []judge.Concurrency{c.concurrency}
-	if !o.Fixed.Concurrency && c.concurrency.Count > 1 {
-		concurrencies = []judge.Concurrency{{}, c.concurrency} // the zero value is one client per node
-	}
-
-	for _, latency := range latencies {
-		for _, concurrency := range concurrencies {
-			small := c
-			small.latency = latency
-			small.concurrency = concurrency
-			smaller = append(smaller, small)
-		}
-	}
-	return smaller[:len(smaller)-1] // without the last combination, which is c itself
-}
-
-// The times of a shortened workload.
-const (
-	// shortLead is the time before the first fault. It keeps the faults from racing with the start of the nodes.
-	shortLead = 500 * time.Millisecond
-	// shortTail is the time from the beginning of the last fault to the end of the workload.
-	shortTail = time.Second
-)
-
-// shorten tries the case with a shorter workload, and with a lower rate.
-func (o *Options) shorten(c testCase) (smaller []testCase) {
-	cases := []testCase{c}
-	short := c.withShortWorkload()
-	hasOperations := short.rate*short.duration.Seconds() >= 1
-	if !o.Fixed.Duration && short.duration < c.duration && hasOperations {
-		cases = []testCase{short, c}
-	}
-
-	canLowerRate := !o.Fixed.Rate && c.rate > minRate
-	for _, small := range cases {
-		if canLowerRate && small.duration >= shortTail {
-			slower := small
-			slower.rate = minRate
-			smaller = append(smaller, slower)
-		}
-		smaller = append(smaller, small)
-	}
-	return smaller[:len(smaller)-1] // without the last combination, which is c itself
-}
-
-// withShortWorkload moves the faults to the beginning, and ends the workload soon after the last fault has begun.
-func (c testCase) withShortWorkload() testCase {
-	// Find when the first and the last fault begin. Loss does not count, because it always begins at 0.
-	first, last := c.duration, time.Duration(0)
-	for _, f := range c.faults {
-		if f.kind != loss {
-			first = min(first, f.from)
-			last = max(last, f.from)
-		}
-	}
-	first = min(first, last)         // 0 if the loop has found no fault
-	shift := max(first-shortLead, 0) // how much earlier the faults begin
-
-	short := c.withFaults(slices.Clone(c.faults))
-	short.duration = min(c.duration, last-shift+shortTail)
-	for i, f := range c.faults {
-		short.faults[i].from = max(f.from-shift, 0)
-		short.faults[i].until = min(f.until-shift, short.duration+maxFaultOverrun)
-	}
-	return short
+// repeatCommand returns the command line that repeats a shrunk case until it fails.
+func (o *Options) repeatCommand(r shrunk) string {
+	return o.command(r.testCase, r.waits, r.repeatsToShow())
 }

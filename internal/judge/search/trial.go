@@ -21,7 +21,7 @@ type trial struct {
 	outcome  outcome
 	result   *judge.Result // nil if there is an error
 	err      error
-	logs     string // the log directory of a run with the long recovery; removed unless the run has failed
+	logs     string // the log directory; removed unless the run has failed
 	hasBegun bool   // the setup has succeeded
 	wasAlone bool   // the search allowed only one run at a time when this run began
 }
@@ -36,12 +36,57 @@ const (
 	aborted            // the search cannot go on
 )
 
-// try runs a case with the long or the short recovery. If onStall is not nil, try calls it once when the run has
-// stalled for the time of the short recovery.
-func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall func()) *trial {
+// symptom says how a run has failed: the kind of its first problem, or "error" if the program broke the protocol.
+type symptom string
+
+func symptomOf(r *judge.Result, err error) symptom {
+	if err != nil {
+		return "error"
+	}
+
+	// A lack of success mostly follows from the next problem, if there is one.
+	first := r.Problems[0]
+	if first.Kind == verdict.NoSuccess {
+		first = r.Problems[len(r.Problems)-1]
+	}
+	return symptom(first.Kind)
+}
+
+func (t *trial) symptom() symptom { return symptomOf(t.result, t.err) }
+
+// tryPatiently makes a run that decides the verdict: it fails only when a stall reaches the limit. It calls onStall
+// after each round of incomplete reads.
+func (s *searcher) tryPatiently(ctx context.Context, c testCase, onStall func(judge.Stall)) *trial {
+	var lastStall time.Duration // the length of the stall at the latest round of incomplete reads
+	t := s.try(ctx, c, s.patientWaits(), func(stall judge.Stall) time.Duration {
+		if stall.Length < lastStall { // the reads have made progress, which has ended the previous stall
+			s.learnPace(lastStall, 0)
+		}
+		lastStall = stall.Length
+		onStall(stall)
+		return s.stallLimit()
+	})
+
+	// A run that passed has recovered from its last stall too. Ignore a time of three quarters of the limit or more,
+	// because the run may then have recovered only by luck, or only through its final reads.
+	if t.outcome == passed {
+		usual := func(d time.Duration) time.Duration {
+			if 4*d >= 3*s.stallLimit() {
+				return 0
+			}
+			return d
+		}
+		recovery := time.Duration(t.result.RecoveryMS * float64(time.Millisecond))
+		s.learnPace(usual(lastStall), usual(recovery))
+	}
+	return t
+}
+
+// try runs a case. For patience, which may be nil, see judge.Config.Patience.
+func (s *searcher) try(ctx context.Context, c testCase, w waits, patience func(judge.Stall) time.Duration) *trial {
 	t := &trial{testCase: c, wasAlone: s.currentSlots() == 1}
 	cfg, err := s.config(c)
-	if isLong && err == nil {
+	if err == nil {
 		t.logs, err = os.MkdirTemp(s.logs, "")
 	}
 	if err != nil {
@@ -50,31 +95,13 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 		return t
 	}
 
-	var lastStall time.Duration // the length of the stall at the latest round of incomplete reads
-	cfg.Recovery = s.recovery(isLong)
-	cfg.Patience = func(current judge.Stall) time.Duration {
-		stall := current.Length
-		if stall < lastStall { // the reads have made progress, which has ended the previous stall
-			s.learnStall(lastStall)
-		}
-		lastStall = stall
-		if stall >= s.recovery(shortRecovery) && onStall != nil {
-			onStall()
-			onStall = nil
-		}
-		return s.recovery(isLong)
-	}
-
+	cfg.Recovery = w.recovery
+	cfg.Timeout = w.timeout
+	cfg.Patience = patience
 	s.judgeTrial(ctx, t, cfg)
 	t.outcome = t.classify(ctx)
-	if t.outcome != failed && t.logs != "" {
+	if t.outcome != failed {
 		_ = os.RemoveAll(t.logs) // if this fails, Run removes the parent directory later
-	}
-
-	// A run that passed has recovered from its last stall too. Ignore that stall if it took three quarters of the
-	// recovery time or more, because the run may then have recovered only by luck.
-	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
-		s.learnStall(lastStall)
 	}
 
 	// A run that ended with an error has no counts, so assume that it has dropped messages.
@@ -118,13 +145,6 @@ func (t *trial) classify(ctx context.Context) outcome {
 		return noSuccess
 	}
 	return failed
-}
-
-// learnStall takes note of a stall that the program has recovered from.
-func (s *searcher) learnStall(stall time.Duration) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.longestStall = max(s.longestStall, stall)
 }
 
 // learnLoad adapts the number of slots to the machine: it halves them after an overloaded run, and otherwise adds one.
