@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/judge"
+)
+
+// This file writes the verdict on a judged program in JUnit's XML format.
+
+// junitSuite is a report in JUnit's XML format, with one test.
+type junitSuite struct {
+	XMLName  xml.Name `xml:"testsuite"`
+	Name     string   `xml:"name,attr"`
+	Tests    int      `xml:"tests,attr"`
+	Failures int      `xml:"failures,attr"`
+	Errors   int      `xml:"errors,attr"`
+	Skipped  int      `xml:"skipped,attr"`
+	Test     struct {
+		Class   string        `xml:"classname,attr"`
+		Name    string        `xml:"name,attr"`
+		Seconds string        `xml:"time,attr"`
+		Failure *junitMessage `xml:"failure"`
+		Error   *junitMessage `xml:"error"`
+		Skipped *junitMessage `xml:"skipped"`
+		Output  *junitMessage `xml:"system-out"`
+	} `xml:"testcase"`
+}
+
+type junitMessage struct {
+	Summary string `xml:"message,attr,omitempty"`
+	Text    string `xml:",cdata"`
+}
+
+// printJUnit prints a result, which may be nil, as a JUnit report. runErr says why the program has not passed. An
+// invalid run is a failed test, an inconclusive run is a skipped test, and a broken protocol is an error.
+func (o *judgeOptions) printJUnit(c *cli, result judgment, runErr error) error {
+	message, err := newJUnitMessage(result, runErr)
+	if err != nil {
+		return err
+	}
+
+	suite := junitSuite{Name: "gossip judge", Tests: 1}
+	test := &suite.Test
+	test.Class = judge.CommandLine(o.Program)
+	test.Name = text.Respell(o.Workload, judge.Workloads())
+	if o.searchRuns > 0 {
+		test.Name += " search"
+	}
+	test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds())
+
+	switch {
+	case runErr == nil:
+		test.Output = &junitMessage{Text: message.Text}
+	case errors.Is(runErr, problem.Missed): // the run is invalid
+		suite.Failures = 1
+		test.Failure = message
+	case errors.Is(runErr, problem.Inconclusive):
+		suite.Skipped = 1
+		test.Skipped = message
+	default:
+		suite.Errors = 1
+		test.Error = message
+	}
+
+	encoded, err := xml.MarshalIndent(suite, "  ", "  ")
+	if err != nil {
+		return err
+	}
+	c.printf("%s<testsuites>\n%s\n</testsuites>\n", xml.Header, encoded)
+	return nil
+}
+
+// newJUnitMessage returns the summary and the text report of a result, which may be nil. runErr says why the program
+// has not passed.
+func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
+	var report strings.Builder
+	message := &junitMessage{}
+	if result != nil {
+		if err := result.WriteText(text.Page{Writer: &report}); err != nil {
+			return nil, err
+		}
+		message.Summary = result.Summary()
+	} else {
+		message.Summary = judge.Summarize(nil, runErr)
+	}
+
+	isInvalidRun := errors.Is(runErr, problem.Missed) // the report of such a run already explains the error
+	if runErr != nil && !isInvalidRun {
+		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr))
+	}
+	message.Text = report.String()
+	return message, nil
+}
