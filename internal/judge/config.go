@@ -52,6 +52,9 @@ type Config struct {
 	// node. This makes latencies look shorter.
 	QueuesClients bool
 
+	// AllowsRateZero imitates Maelstrom, where a Rate of 0 gives a run with only the setup and the final reads.
+	AllowsRateZero bool
+
 	Limits Limits
 
 	// Value is the value whose spread the result shows. Nil means the first lost or duplicated value, or else the
@@ -91,6 +94,7 @@ func (c *Config) Validate() error {
 
 	n := c.Graph.Len()
 	operations := c.Rate * c.Duration.Seconds()
+	isIdle := c.Rate == 0 && c.AllowsRateZero
 	followsValues := c.Probe > 0 || c.Value != nil || c.Limits.needValues()
 	switch {
 	case n > MaxNodes:
@@ -98,7 +102,7 @@ func (c *Config) Validate() error {
 	case c.clientCount() > MaxClients:
 		return problem.Usagef("judge runs at most %s, not %s", text.Count(MaxClients, "client"),
 			text.Thousands(c.clientCount())).WithHint("lower --concurrency")
-	case !(math.Round(operations) >= 1): // negated, so that NaN fails too
+	case !(math.Round(operations) >= 1) && !isIdle: // negated, so that NaN fails too
 		return problem.Usagef("--rate %v for %v is less than one operation", c.Rate, c.Duration).
 			WithHint("raise --rate or --duration")
 	case operations > MaxOperations:

@@ -96,6 +96,7 @@ func newHost(cfg Config) *host {
 		Nodes:      n,
 		Names:      cfg.Names,
 		FirstValue: cfg.FirstValue,
+		IsIdle:     cfg.Rate == 0,
 		Types:      make(map[uint16]*history.PacketType),
 		Copied:     make(map[time.Duration]bool),
 	}

@@ -102,7 +102,7 @@ func (h *host) result() *Result {
 
 	operations := float64(max(r.Operations.Total, 1)) // at least 1, to avoid a division by zero
 	r.Availability = float64(r.Operations.OK) / operations
-	begun, planned := float64(h.clients.next), float64(len(h.clients.plan))
+	begun, planned := float64(h.clients.next), float64(max(len(h.clients.plan), 1))
 	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * begun / planned}
 	r.Messages = Messages{
 		Total:        h.network.packets,

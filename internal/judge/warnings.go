@@ -19,6 +19,9 @@ const (
 
 // addWarnings warns of anything that distorts the figures or may explain the verdict.
 func (h *host) addWarnings(r *Result) {
+	if h.history.IsIdle {
+		r.Warn("with --rate 0, the clients submit nothing, so the run tests only the setup and any final reads")
+	}
 	if r.Rate.Reached < lowRate*r.Rate.Target {
 		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
 			"a program that batches then needs more messages per operation")

@@ -50,6 +50,7 @@ gossip judge test takes the command lines of Maelstrom; see gossip help judge te
 		RunE: func(cmd *cobra.Command, args []string) error {
 			dash := cmd.ArgsLenAtDash()
 			o.Program = args[dash:]
+			o.givenSettings = listGivenSettings(cmd.LocalFlags(), args[:dash])
 			return o.run(cmd, c, args[:dash])
 		},
 		ValidArgsFunction: completeJudge,

@@ -33,10 +33,13 @@ type judgeOptions struct {
 	webUI webUIFlags
 	echo  echoed
 
-	repeats    int       // the value of --repeat
-	searchRuns int       // the number of runs of --search; 0 without that flag
-	crashes    bool      // the search may also crash nodes
-	began      time.Time // when the command began, for the JUnit report
+	repeats    int  // the value of --repeat
+	searchRuns int  // the number of runs of --search; 0 without that flag
+	crashes    bool // the search may also crash nodes
+
+	// These fields are for the JUnit report.
+	began         time.Time // when the command began
+	givenSettings []string  // see listGivenSettings
 }
 
 // echoed says what is printed while the program runs.

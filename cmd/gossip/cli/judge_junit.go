@@ -4,8 +4,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
+	"unicode"
+
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -49,10 +53,7 @@ func (o *judgeOptions) printJUnit(c *cli, result judgment, runErr error) error {
 	suite := junitSuite{Name: "gossip judge", Tests: 1}
 	test := &suite.Test
 	test.Class = judge.CommandLine(o.Program)
-	test.Name = text.Respell(o.Workload, judge.Workloads())
-	if o.searchRuns > 0 {
-		test.Name += " search"
-	}
+	test.Name = o.testName()
 	test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds())
 
 	switch {
@@ -95,6 +96,46 @@ func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
 	if runErr != nil && !isInvalidRun {
 		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr))
 	}
-	message.Text = report.String()
+	message.Text = strings.Map(toXMLCharacter, report.String())
 	return message, nil
+}
+
+// toXMLCharacter replaces a character that XML forbids. The encoder does that everywhere but in a CDATA section.
+func toXMLCharacter(r rune) rune {
+	isControl := r < ' ' && r != '\t' && r != '\n' && r != '\r'
+	if isControl || r == '\uFFFE' || r == '\uFFFF' {
+		return unicode.ReplacementChar
+	}
+	return r
+}
+
+// testName returns the workload and the settings that the user gave. Some readers of JUnit keep only one of several
+// tests with the same name.
+func (o *judgeOptions) testName() string {
+	words := []string{text.Respell(o.Workload, judge.Workloads())}
+	if o.searchRuns > 0 {
+		words = append(words, "search")
+	}
+	return judge.CommandLine(append(words, o.givenSettings...))
+}
+
+// listGivenSettings returns the topology and the flags of a command line that affect what is tested, in a fixed order.
+func listGivenSettings(fs *pflag.FlagSet, topology []string) []string {
+	unlisted := strings.Fields("workload bin output log-stderr log-net-send log-net-recv " + explanationFlags)
+	words := slices.Clone(topology)
+	for _, name := range slices.Sorted(slices.Values(flagNames(fs))) {
+		if !fs.Changed(name) || slices.Contains(unlisted, name) {
+			continue
+		}
+
+		value := fs.Lookup(name).Value
+		values := []string{value.String()}
+		if list, isList := value.(pflag.SliceValue); isList {
+			values = list.GetSlice()
+		}
+		for _, v := range values {
+			words = append(words, "--"+name+"="+v)
+		}
+	}
+	return words
 }

@@ -191,6 +191,7 @@ func readAvailability(arg string) (fraction float64, err error) {
 
 func (m *maelstromTest) run(cmd *cobra.Command, c *cli, args []string) error {
 	ctx := cmd.Context()
+	m.givenSettings = listGivenSettings(cmd.LocalFlags(), nil)
 	topology, err := m.translate(cmd.Flags(), args)
 	if err != nil {
 		return err
@@ -227,6 +228,7 @@ func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []
 		return nil, problem.AsUsage(err)
 	}
 
+	m.AllowsRateZero = m.searchRuns == 0
 	if m.searchRuns > 0 {
 		m.adaptToSearch(fs)
 	}

@@ -13,6 +13,7 @@ type History struct {
 	Nodes      int                // the number of nodes
 	Names      nodename.InProgram // the names of the nodes
 	FirstValue int64              // the values are consecutive integers: the value with index i is FirstValue+i
+	IsIdle     bool               // the workload was meant to have no requests
 	Operations []*Operation       // ascending by BeganAt
 	Adds       []*Operation       // the operations that submitted a value, by the value's index
 	Crashes    []Crash            // ascending by time

@@ -12,7 +12,8 @@ import (
 // Batcher is a broadcast node that sends numbered batches to its neighbors, and repeats each batch until it is
 // acknowledged. When it starts, it asks its neighbors for their values. It is correct unless a field adds a bug.
 type Batcher struct {
-	Retry time.Duration // the time between two tries of a batch
+	Retry    time.Duration // the time between two tries of a batch
+	BacksOff bool          // that time doubles with each try
 
 	// Each of these fields adds a bug.
 	MaxTries       int  // the node gives up on a batch after this many tries; 0 means no limit
@@ -141,7 +142,11 @@ func (s *batcherState) flush() {
 		// A new batch has the zero time as sentAt, so it is due at once.
 		for _, b := range n.unacked {
 			hasTriesLeft := s.MaxTries == 0 || b.tries < s.MaxTries
-			if time.Since(b.sentAt) >= s.Retry && hasTriesLeft {
+			pause := s.Retry
+			if s.BacksOff {
+				pause <<= max(b.tries-1, 0)
+			}
+			if time.Since(b.sentAt) >= pause && hasTriesLeft {
 				b.sentAt = time.Now()
 				b.tries++
 				s.send(name, b.body)

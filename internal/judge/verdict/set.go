@@ -74,7 +74,7 @@ func Set(h *history.History) Verdict {
 	v.checkMissing(finals)
 	v.checkContents(reads)
 	v.checkRefusals(h, known)
-	if len(v.Problems) == 0 && len(stable) == 0 {
+	if len(v.Problems) == 0 && len(stable) == 0 && !h.IsIdle {
 		v.Reject(NoSuccess, nil, "no value is in the final reads, so the run shows nothing about the program")
 	}
 	v.measureLatency(reads, stable, knownAt)

@@ -156,7 +156,7 @@ func newVerdict(h *history.History) Verdict {
 				op.Type, v.names.List(op.Node), op.Failure)
 		}
 	}
-	if v.Operations.Total == 0 {
+	if v.Operations.Total == 0 && !h.IsIdle {
 		v.Reject(NoSuccess, nil, "no request was made, because no node was up while the workload ran")
 	}
 	return v
