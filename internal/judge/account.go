@@ -85,9 +85,9 @@ func (h *host) accountOfSilence(ids []int) (explain.Account, bool) {
 // lastLines holds the latest output of a process, and the input around it.
 type lastLines struct {
 	output      exchangedLine
-	input       exchangedLine // the latest input
-	inputBefore exchangedLine // the latest input before output
-	inputAfter  exchangedLine // the first input after output
+	input       exchangedLine   // the latest input
+	inputBefore exchangedLine   // the latest input before output
+	inputAfter  []exchangedLine // the first inputs after output, up to explain.MaxDetails
 }
 
 // exchangedLine is a message that a process has written, or that was written to it.
@@ -100,13 +100,13 @@ type exchangedLine struct {
 func (l *lastLines) noteOutput(line exchangedLine) {
 	l.output = line
 	l.inputBefore = l.input
-	l.inputAfter = exchangedLine{}
+	l.inputAfter = l.inputAfter[:0]
 }
 
 func (l *lastLines) noteInput(line exchangedLine) {
 	l.input = line
-	if l.inputAfter.at == 0 {
-		l.inputAfter = line
+	if len(l.inputAfter) < explain.MaxDetails {
+		l.inputAfter = append(l.inputAfter, line)
 	}
 }
 
@@ -114,9 +114,14 @@ func (h *host) lastLinesOf(in *instance) history.LastLines {
 	record := func(line exchangedLine) history.Line {
 		return history.Line{At: max(line.at-h.workloadAt, 0), Peer: line.peer, Body: abridge(strings.Join(line.body, ""))}
 	}
-	return history.LastLines{
-		InputBefore: record(in.last.inputBefore),
-		Output:      record(in.last.output),
-		InputAfter:  record(in.last.inputAfter),
+	lines := history.LastLines{InputBefore: record(in.last.inputBefore), Output: record(in.last.output)}
+
+	// The process has not answered the first request of a client, so the inputs after that request say nothing new.
+	for _, line := range in.last.inputAfter {
+		lines.InputAfter = append(lines.InputAfter, record(line))
+		if h.addresses[line.peer].kind == clientAddress {
+			break
+		}
 	}
+	return lines
 }

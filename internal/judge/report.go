@@ -21,6 +21,7 @@ import (
 func (r *Result) WriteText(p text.Page) error {
 	p.Printf("verdict: %s\n", r.Outcome)
 	r.WriteProblems(p)
+	r.WriteWarnings(p)
 	if r.isShownValueOfInterest() {
 		writeAccount(p, r.describeSpread(r.spread, r.choice))
 	}
@@ -45,7 +46,7 @@ func (r *Result) WriteText(p text.Page) error {
 	return nil
 }
 
-// WriteProblems writes the problems of the run, their cause, and the warnings.
+// WriteProblems writes the problems of the run and their cause.
 func (r *Result) WriteProblems(p text.Page) {
 	for _, problem := range r.Problems {
 		writeItem(p, "  "+string(problem.Kind)+": ", problem.Text)
@@ -53,7 +54,10 @@ func (r *Result) WriteProblems(p text.Page) {
 	if r.Cause != nil {
 		writeAccount(p, *r.Cause)
 	}
+}
 
+// WriteWarnings writes the warnings, if there are any, after a blank line.
+func (r *Result) WriteWarnings(p text.Page) {
 	if len(r.Warnings) > 0 {
 		p.Printf("\n")
 	}

@@ -25,8 +25,8 @@ The program can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/refere
 
 After --duration and the last fault, the network heals. The judge then reads every live node until the reads are
 complete, for at most the time of --recovery. The run is invalid if a last read lacks a value, has one twice or is not
-answered, if any read has a value that no client sent, or if a figure misses its limit. For a lost value, the report
-says why each node lacks it. If the load of the machine may have caused the failure, the run is inconclusive.
+answered, if any read has a value that no client sent, or if a figure misses its limit. The report has the verdict
+and its cause. If the load of the machine may have caused the failure, the run is inconclusive.
 
 --search makes many short runs on small random graphs, with random latencies and faults. It shrinks the first run that
 fails, prints its command, and saves its record. A topology, -n, --duration, --rate, --concurrency, --latency and --loss

@@ -22,7 +22,9 @@ func Silence(h *history.History, node int, last history.LastLines) (Account, boo
 		a := Account{Text: stopped + ", and it writes nothing any more."}
 		addLine(&a, "it received", "from", last.InputBefore)
 		addLine(&a, "it wrote its last line", "to", last.Output)
-		addLine(&a, "it then received", "from", last.InputAfter)
+		for _, line := range last.InputAfter {
+			addLine(&a, "it then received", "from", line)
+		}
 		return a, true
 	}
 

@@ -205,7 +205,10 @@ func (h *History) TypeName(p *Packet) string {
 func (h *History) IsRecorded(at time.Duration) bool { return h.TruncatedAt == 0 || at < h.TruncatedAt }
 
 // LastLines is the last message that a process wrote, and the messages that it was given just before and after.
-type LastLines struct{ InputBefore, Output, InputAfter Line }
+type LastLines struct {
+	InputBefore, Output Line
+	InputAfter          []Line
+}
 
 // Line is a message that a process wrote or was given. Its Body is "" if there is no such message.
 type Line struct {

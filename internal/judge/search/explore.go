@@ -147,10 +147,11 @@ func (e *exploration) handleOverload(t *trial) {
 	e.report(asMilestone, "run %d is inconclusive, because the machine was overloaded; it will be repeated", t.number)
 }
 
-// reportPasses reports how many runs have passed. Each further tenth of the runs is a milestone, except the last.
+// reportPasses reports how many runs have passed. Each further tenth of the runs is a milestone, except the last,
+// and except while there is a suspect.
 func (e *exploration) reportPasses() {
 	count := len(e.passes)
 	tenths := func(passes int) int { return passes * 10 / e.Runs }
-	isMilestone := tenths(count) > tenths(count-1) && count < e.Runs
+	isMilestone := tenths(count) > tenths(count-1) && count < e.Runs && e.suspect == nil
 	e.report(isMilestone, "%s of %s passed", text.Thousands(count), text.Count(e.Runs, "run"))
 }

@@ -202,6 +202,7 @@ func writeVerdict(p text.Page, outcome judge.Outcome, result *judge.Result, summ
 		return
 	}
 	result.WriteProblems(p)
+	result.WriteWarnings(p)
 }
 
 // writeCommand writes a command line below the sentences that introduce it.
