@@ -11,8 +11,8 @@ import (
 
 // The functions in this file return smaller forms of a case, the smallest first.
 
-// minimize tries the smallest forms of a case that there are: two nodes, a short workload, and at most one fault. Most
-// bugs show in one of them, which saves the steps in between.
+// minimize tries the smallest forms of a case that there are: two nodes, a short workload, and at most one fault, first
+// with the lowest rate and without latency. Most bugs show in one of them, which saves the steps in between.
 func (o *Options) minimize(c testCase) (smaller []testCase) {
 	cases := keepOneFault(c)
 	if len(c.faults) <= 1 {
@@ -20,19 +20,39 @@ func (o *Options) minimize(c testCase) (smaller []testCase) {
 	}
 
 	for _, small := range cases {
-		if fewerNodes := o.removeNodes(small); len(fewerNodes) > 0 {
-			small = fewerNodes[0]
-		}
+		small = smallest(small, o.removeNodes)
 		if short, isShorter := o.shortened(small); isShorter {
 			small = short
 		}
 
 		isSmaller := len(small.faults) < len(c.faults) || small.nodes < c.nodes || small.duration < c.duration
 		if isSmaller {
-			smaller = append(smaller, small)
+			smaller = append(smaller, smallest(small, o.shorten, o.simplifyLinks), small)
 		}
 	}
-	return smaller
+	return withOtherSeeds(smaller, 2*o.Parallel())
+}
+
+// smallest replaces a case by the first form that each reducer proposes.
+func smallest(c testCase, reducers ...func(testCase) []testCase) testCase {
+	for _, reduce := range reducers {
+		if smaller := reduce(c); len(smaller) > 0 {
+			c = smaller[0]
+		}
+	}
+	return c
+}
+
+// withOtherSeeds follows each case with copies that have other seeds, up to a total number of cases. A bug may depend
+// on which requests are made and which messages are lost, and the original seed does not keep these in a smaller case.
+func withOtherSeeds(cases []testCase, total int) (all []testCase) {
+	for _, c := range cases {
+		for range max(total/len(cases), 1) {
+			all = append(all, c)
+			c.seed = (c.seed + 1) % seedLimit
+		}
+	}
+	return all
 }
 
 // keepOneFault tries the case without faults, and with each fault alone.
@@ -95,7 +115,8 @@ func (o *Options) removeNodes(c testCase) (smaller []testCase) {
 // simplifyLinks tries the case without latency, with a constant latency, and with one client per node.
 func (o *Options) simplifyLinks(c testCase) (smaller []testCase) {
 	latencies := []link.Latency{c.latency}
-	if c.meanLatency > 0 { // the latency was drawn, not given by the user
+	isDrawn := c.meanLatency > 0 // the user has not given the latency
+	if isDrawn && c.latency.Longest() > 0 {
 		latencies = slices.Compact([]link.Latency{link.Constant(0), link.Constant(c.meanLatency), c.latency})
 	}
 	concurrencies := []judge.Concurrency{c.concurrency}

@@ -66,7 +66,7 @@ func (s *searcher) shrink(ctx context.Context, original testCase, sought symptom
 		last.faults = slices.DeleteFunc(slices.Clone(last.faults), timedFault.dropsMessages)
 	}
 
-	s.report(asStatus, "counting how often a run of %v fails", last.testCase)
+	s.report(isAnnounced(), "counting how often a run of %v fails", last.testCase)
 	chosen, counted := s.chooseReliable(ctx, steps, g)
 	counted.example = cmp.Or(counted.example, steps[chosen].example)
 	return shrunk{repeats: counted, goal: g, isSmaller: chosen > 0}

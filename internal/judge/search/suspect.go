@@ -55,7 +55,8 @@ func (e *exploration) announce(t *trial, stall judge.Stall) {
 	stall.Inspect(func(r *judge.Result) { r.WriteProblems(text.Page{Writer: &problems}) })
 
 	left := (e.stallLimit() - stall.Length).Round(time.Second)
-	e.report(asMilestone, "run %d will fail in %v, unless it recovers. So far:\n%s", t.number, left, problems.String())
+	e.report(asMilestone, "run %d will fail in %v unless it recovers; shrinking it meanwhile. So far:\n%s", t.number,
+		left, problems.String())
 	e.suspect.isAnnounced.Store(true)
 }
 
