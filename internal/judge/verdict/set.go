@@ -148,8 +148,8 @@ func findExcused(h *history.History, reads []*history.Operation, lacking history
 
 // checkMissing counts the values of each final read, and rejects the run if any values are lost.
 func (v *Verdict) checkMissing(finals []*history.Operation) {
-	var nodes []int // the nodes that lack lost values
-	worstNode, mostMissing := 0, 0
+	var nodes []int  // the nodes that lack lost values
+	var counts []int // how many values each of these nodes lacks
 	for i, read := range finals {
 		if !read.IsSuccessfulRead() {
 			continue
@@ -164,10 +164,7 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 		}
 		if missing > 0 {
 			nodes = append(nodes, read.Node)
-		}
-		if missing > mostMissing {
-			worstNode = read.Node
-			mostMissing = missing
+			counts = append(counts, missing)
 		}
 	}
 
@@ -175,10 +172,15 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 		return
 	}
 
-	where := v.names.List(worstNode) + " lacks " + text.Thousands(mostMissing)
-	if len(nodes) > 1 {
-		where = text.Count(len(nodes), "node") + " lack some; " + v.names.List(worstNode) + " lacks the most, " +
-			text.Thousands(mostMissing)
+	least, most := text.Thousands(slices.Min(counts)), text.Thousands(slices.Max(counts))
+	var where string
+	switch {
+	case len(nodes) == 1:
+		where = v.names.List(nodes[0]) + " lacks " + most
+	case least == most:
+		where = text.Count(len(nodes), "node") + " lack " + most + " each"
+	default:
+		where = text.Count(len(nodes), "node") + " lack " + least + " to " + most
 	}
 	v.Reject(Missing, nodes, "lost %s of %s; in the final reads, %s", text.Thousands(v.Values.Lost),
 		text.Count(v.Values.Known, "value"), where)
