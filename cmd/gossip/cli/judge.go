@@ -29,8 +29,9 @@ answered, if any read has a value that no client sent, or if a figure misses its
 and its cause. If the load of the machine may have caused the failure, the run is inconclusive.
 
 --search makes many short runs on small random graphs, with random latencies and faults. It shrinks the first run that
-fails, prints its command, and saves its record. A topology, -n, --duration, --rate, --concurrency, --latency and --loss
-stay fixed if you give them. In a search, the default of --recovery is 1m, and that of --timeout 30s.
+fails, saves its record, and prints a command that repeats it until it fails. A topology, -n, --duration, --rate,
+--concurrency, --latency and --loss stay fixed if you give them. In a search, the default of --recovery is 1m, and that
+of --timeout 30s.
 
 The default TOPOLOGY is grid; see gossip help topologies. Broadcast nodes are told their neighbors in it, but
 may send to any node. The program and the report call the nodes n0, n1 and so on. Faults accept these names, and also

@@ -18,6 +18,12 @@ import (
 
 // This file writes the verdict on a judged program in JUnit's XML format.
 
+// judgment is the result of a run or of a search.
+type judgment interface {
+	WriteText(text.Page) error
+	Summary() string
+}
+
 // junitSuite is a report in JUnit's XML format, with one test.
 type junitSuite struct {
 	XMLName  xml.Name `xml:"testsuite"`
@@ -134,7 +140,7 @@ func listGivenSettings(fs *pflag.FlagSet, topology []string) []string {
 			values = list.GetSlice()
 		}
 		for _, v := range values {
-			words = append(words, "--"+name+"="+v)
+			words = append(words, "--"+name+"="+strings.TrimSpace(v))
 		}
 	}
 	return words

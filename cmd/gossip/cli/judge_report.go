@@ -15,12 +15,6 @@ import (
 
 // This file reports the verdict on a judged program.
 
-// judgment is the result of a run or of a search.
-type judgment interface {
-	WriteText(text.Page) error
-	Summary() string
-}
-
 // conclude prints the result of a run, or runErr if the run has ended with an error. It returns the error that decides
 // the exit code.
 func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Result, runErr error) error {

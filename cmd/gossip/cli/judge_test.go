@@ -40,6 +40,8 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"test -w echo --bin sh --time-limit 1 --duration 1s", "", "cannot be used together"},
 		{"--search --max-latency 1s -- sh", "", "does not take --max-latency"},
 		{"--search --latency world -- sh", "", "does not take --latency world"},
+		{"--search --repeat 3 -- sh", "", "does not take --repeat"},
+		{"--repeat 0 -- sh", "", "--repeat"},
 		{"--search -- sh", "crash 1", "does not take --fault"},
 		{"--search -- no-such-program", "", "not found in PATH"},
 		{"--search --logs " + program + " -- sh", "", "cannot keep logs"},
