@@ -18,7 +18,7 @@
 //	service    the key-value services
 //	history    the record of a run
 //	verdict    the verdict and the figures of a run
-//	explain    how values spread or were lost
+//	explain    the causes of problems, and how values spread
 //	search     many random runs, until one fails
 //	tracefile  the spread of one value as a trace
 //	judgetest  goroutines as nodes, for tests on a virtual clock

@@ -113,12 +113,18 @@ func checkExample(t *testing.T, s step, cmd *exec.Cmd) {
 	assert.JSONEq(t, asList(s.lines), asList(strings.Split(strings.TrimSpace(string(out)), "\n")))
 }
 
-// findings returns the words of a report that do not depend on timing: the kinds of reasons, the state of the
-// message budget, the verdict, and the kinds of problems.
+// findings returns the words of a report that do not depend on timing: the verdict, the kinds of problems, the state of
+// the message budget, and the kinds of reasons for a lost value.
 func findings(report string) (words []string) {
-	finding := regexp.MustCompile(`(?m)^reasons .*|^limit +--max-messages-per-op .*|^verdict: .*|^  [a-z-]+:`)
+	finding := regexp.MustCompile(`(?m)^verdict: .*|^  [a-z-]+:|^limit +--max-messages-per-op .*`)
 	for _, match := range finding.FindAllString(report, -1) {
 		words = append(words, wordsOf(match))
+	}
+
+	for _, reason := range []string{"was dropped at", "never sent no node"} {
+		if strings.Contains(wordsOf(report), reason) {
+			words = append(words, reason)
+		}
 	}
 	return words
 }

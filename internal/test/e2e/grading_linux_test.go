@@ -1,0 +1,69 @@
+package e2e
+
+import (
+	"encoding/csv"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/test/testenv"
+)
+
+// quickChecks replaces the checks of grade.py. A recovery below 1 s is never inconclusive.
+const quickChecks = `CHECKS = {
+    "alone": "-n 1 --duration 100ms --timeout 5m --init-timeout 5m",
+    "apart": "-n 2 --duration 100ms --loss 100% --recovery 0s --timeout 5m --init-timeout 5m",
+}`
+
+// TestLongGrading grades a class, and then grades it again after one student has changed a file.
+func TestLongGrading(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	r := newReader(t)
+	write := func(name, content string) {
+		path := filepath.Join(r.dir, name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o644))
+	}
+	grade := func() [][]string {
+		r.output(t, "python3 grade.py class results")
+		rows, err := csv.NewReader(strings.NewReader(readText(t, r.dir+"/results/grades.csv"))).ReadAll()
+		require.NoError(t, err)
+		require.Len(t, rows, 5)
+		return rows
+	}
+
+	checks := regexp.MustCompile(`(?ms)^CHECKS = \{.*?^\}`)
+	write("grade.py", checks.ReplaceAllLiteralString(readText(t, examplesDir+"/grade.py"), quickChecks))
+	write("class/=empty/notes.txt", "")
+	write("class/ada/node.py", readText(t, examplesDir+"/flood.py"))
+	write("class/ben/node", "#!/bin/sh\necho started >>"+r.dir+"/starts\necho hello\nexec cat\n")
+	write("class/cleo/Makefile", "node:\n\t@echo no compiler; exit 1\n")
+
+	rows := grade()
+	assert.Equal(t, []string{"submission", "alone", "alone reason", "apart", "apart reason"}, rows[0])
+	assert.Equal(t, []string{"'=empty", "fail"}, rows[1][:2], "a spreadsheet must not see a formula")
+	assert.Contains(t, rows[1][2], "none of the files Makefile")
+	assert.Equal(t, []string{"ada", "pass", "", "fail"}, rows[2][:4])
+	assert.Contains(t, rows[2][4], "lost 1 of 1 value")
+	assert.Equal(t, []string{"ben", "fail", "node n0: line 1 of its output is not JSON"}, rows[3][:3])
+	assert.Equal(t, []string{"cleo", "fail"}, rows[4][:2])
+	assert.Contains(t, rows[4][2], "make failed")
+	assert.FileExists(t, r.dir+"/results/ada/apart/messages.jsonl")
+
+	starts := readText(t, r.dir+"/starts")
+	write("class/ada/node.py", "raise SystemExit(7)\n")
+	again := grade()
+	assert.Equal(t, []string{"ada", "fail", "node n0 exited with code 7 before it answered init"}, again[2][:3])
+	assert.Equal(t, rows[3], again[3])
+	assert.Equal(t, starts, readText(t, r.dir+"/starts"), "an unchanged submission is not run again")
+
+	out, err := r.shell("python3 grade.py class class/results").CombinedOutput()
+	require.Error(t, err)
+	assert.Contains(t, string(out), "RESULTS must be outside of SUBMISSIONS")
+}
