@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/text"
+	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/link"
 )
@@ -198,6 +199,19 @@ func TestOrderIsNotBlamedByChance(t *testing.T) {
 	for _, v := range r.LostValues {
 		assert.NotContains(t, v.Missing[0].Text, "newer message")
 	}
+}
+
+// TestOrderIsBlamedDespiteRetries has a node that ignores a batch after a newer one. It does keep a batch that arrives
+// after the retry of an older one.
+func TestOrderIsBlamedDespiteRetries(t *testing.T) {
+	t.Parallel()
+	node := judgetest.Batcher{IgnoresOld: true, Retry: time.Second, Forgets: true}
+	r := (&trial{nodes: 2, change: func(c *Config) {
+		c.Start, c.Rate, c.Duration = judgetest.Starter(node.Main), 20, 20*time.Second
+		c.Network.Loss, c.Network.Latency = 0.4, link.Uniform(0, 300*time.Millisecond)
+	}}).result(t)
+	require.NotEmpty(t, r.LostValues)
+	assert.Contains(t, r.Shown.Missing[0].Text, "a newer message had arrived first")
 }
 
 func TestStormsAreNamed(t *testing.T) {

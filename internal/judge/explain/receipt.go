@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"fmt"
+	"sync"
 
 	"gossip/internal/judge/history"
 )
@@ -81,10 +82,27 @@ func (e *Explainer) findOvertaker(received *history.Packet, index int) *history.
 	namesValue := func(p *history.Packet) bool { return p.NamedValues.Has(index) }
 
 	// The received packet may be a retry, whose content is as old as the first try. So every packet that was sent
-	// after the first try counts as newer.
+	// after the first try counts as newer, unless it only repeats values that had been sent before.
 	firstTry := cmp.Or(e.firstOn(sender, receiver, 0, namesValue), received)
+	older := sync.OnceValue(func() history.Set { return e.namedUntil(firstTry) })
 	return e.firstOn(sender, receiver, firstTry.SentAt, func(p *history.Packet) bool {
 		arrivedEarlier := p.HasArrived() && p.EndedAt < received.EndedAt
-		return arrivedEarlier && p.Type == received.Type && !namesValue(p)
+		if !arrivedEarlier || p.Type != received.Type || namesValue(p) {
+			return false
+		}
+
+		isRetryOfOlder := len(p.NamedValues) > 0 && len(p.NamedValues.Without(older())) == 0
+		return !isRetryOfOlder
 	})
+}
+
+// namedUntil returns the values that the packets on the link of last have named, up to that packet.
+func (e *Explainer) namedUntil(last *history.Packet) (named history.Set) {
+	for _, p := range e.links[link{last.From, last.To}] {
+		if p.SentAt > last.SentAt {
+			break
+		}
+		named = named.Union(p.NamedValues)
+	}
+	return named
 }
