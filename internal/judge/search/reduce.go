@@ -30,7 +30,7 @@ func (o *Options) minimize(c testCase) (smaller []testCase) {
 			smaller = append(smaller, smallest(small, o.shorten, o.simplifyLinks), small)
 		}
 	}
-	return withOtherSeeds(smaller, 2*o.Parallel())
+	return smaller
 }
 
 // smallest replaces a case by the first form that each reducer proposes.
@@ -41,18 +41,6 @@ func smallest(c testCase, reducers ...func(testCase) []testCase) testCase {
 		}
 	}
 	return c
-}
-
-// withOtherSeeds follows each case with copies that have other seeds, up to a total number of cases. A bug may depend
-// on which requests are made and which messages are lost, and the original seed does not keep these in a smaller case.
-func withOtherSeeds(cases []testCase, total int) (all []testCase) {
-	for _, c := range cases {
-		for range max(total/len(cases), 1) {
-			all = append(all, c)
-			c.seed = (c.seed + 1) % seedLimit
-		}
-	}
-	return all
 }
 
 // keepOneFault tries the case without faults, and with each fault alone.

@@ -101,13 +101,16 @@ func (s *searcher) findSteps(ctx context.Context, original testCase, g goal, isA
 
 // chooseSmallest runs candidates that are ordered from small to large. It returns the first candidate that fails
 // often, or else the first that fails at all.
+//
+// The runs of a candidate have different seeds. A bug may depend on which requests are made and which messages are
+// lost, and the original seed does not keep these in a smaller case.
 func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase, g goal) (repeats, bool) {
 	if len(candidates) == 0 {
 		return repeats{}, false
 	}
 
-	slotsEach := max(s.currentSlots()/len(candidates), 1)
-	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), g)
+	slotsEach := max(s.shrinkSlots()/len(candidates), 1)
+	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), successiveSeeds, g)
 	if i := slices.IndexFunc(results, repeats.failsOften); i >= 0 {
 		return results[i], true
 	}
@@ -117,36 +120,50 @@ func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase, g 
 	return repeats{}, false
 }
 
-// chooseReliable repeats the last step, and returns its index and the result. If that step has not failed every time so
-// far, it also repeats the step before. It prefers that one if the last step fails seldom, and that one more often.
+// chooseReliable repeats the last step, and returns its index and the result. If that step does not fail again, it
+// prefers the step before, provided that that one does.
 func (s *searcher) chooseReliable(ctx context.Context, steps []repeats, g goal) (int, repeats) {
-	last := len(steps) - 1
-	cases := []testCase{steps[last].testCase}
-	isReliable := steps[last].runs > 1 && steps[last].failures == steps[last].runs
-	if last > 0 && !isReliable {
-		cases = append(cases, steps[last-1].testCase)
+	count := func(step int) repeats {
+		return s.repeat(ctx, []testCase{steps[step].testCase}, finalRepeats, sameSeed, g)[0]
 	}
 
-	results := s.repeat(ctx, cases, finalRepeats, g)
-	if len(results) > 1 && !results[0].failsOften() && results[1].failures > results[0].failures {
-		return last - 1, results[1]
+	last := len(steps) - 1
+	counted := count(last)
+	if last == 0 || counted.failsAtAll() {
+		return last, counted
 	}
-	return last, results[0]
+
+	if before := count(last - 1); before.failsAtAll() {
+		return last - 1, before
+	}
+	return last, counted
 }
 
-// repeat makes several quick runs of each case.
-func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, g goal) []repeats {
+// shrinkSlots returns how many quick runs may be under way. They are smaller than the runs that the slots are meant for.
+func (s *searcher) shrinkSlots() int { return 2 * s.currentSlots() }
+
+// The values of the argument seedStep of repeat.
+const (
+	sameSeed        = 0
+	successiveSeeds = 1
+)
+
+// repeat makes several quick runs of each case, and adds seedStep to the seed after each. The result for a case has the
+// seed of its example.
+func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, seedStep uint64, g goal) []repeats {
 	results := make([]repeats, len(cases))
 	var mu sync.Mutex
 	var runs errgroup.Group
-	runs.SetLimit(2 * s.currentSlots()) // the runs are smaller than those that the slots are meant for
+	runs.SetLimit(s.shrinkSlots())
 
 	for i, c := range cases {
 		r := &results[i]
 		r.testCase = c
-		for range times {
+		for number := range uint64(times) {
+			seeded := c
+			seeded.seed += number * seedStep
 			runs.Go(func() error {
-				t := s.try(ctx, c, g.waits, nil)
+				t := s.try(ctx, seeded, g.waits, nil)
 
 				mu.Lock()
 				defer mu.Unlock()
@@ -157,6 +174,7 @@ func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, g go
 				if t.outcome == failed && t.symptom() == g.sought {
 					r.failures++
 					r.example = t
+					r.seed = t.seed
 				}
 				return nil
 			})
