@@ -112,7 +112,8 @@ func (l *lastLines) noteInput(line exchangedLine) {
 
 func (h *host) lastLinesOf(in *instance) history.LastLines {
 	record := func(line exchangedLine) history.Line {
-		return history.Line{At: max(line.at-h.workloadAt, 0), Peer: line.peer, Body: abridge(strings.Join(line.body, ""))}
+		body := abridge(strings.Join(line.body, ""))
+		return history.Line{At: max(line.at-h.workloadAt, 0), Peer: line.peer, Body: body}
 	}
 	lines := history.LastLines{InputBefore: record(in.last.inputBefore), Output: record(in.last.output)}
 

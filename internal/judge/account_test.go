@@ -85,8 +85,9 @@ func TestADuplicateHasItsArrivals(t *testing.T) {
 func TestAnInventedValueHasItsFirstRead(t *testing.T) {
 	t.Parallel()
 	garbles := on("gossip", func(n *testNode, m *testMessage) { n.store(m.Src, m.Body.Values[0]%1000) })
-	assert.Equal(t, "The first was 0, which n1 returned at 4.000s.\nbefore that, it had received 1 gossip; the last came "+
-		`from n0 at 0.100s: {"type":"gossip","values":[1000000]}`, causeOf(t, twoNodes(t, garbles, floods).result(t)))
+	assert.Equal(t, "The first was 0, which n1 returned at 4.000s.\nbefore that, it had received 1 gossip; "+
+		`the last came from n0 at 0.100s: {"type":"gossip","values":[1000000]}`,
+		causeOf(t, twoNodes(t, garbles, floods).result(t)))
 }
 
 // countsDeltas sends each delta once, and adds a received delta the given number of times.
@@ -125,8 +126,8 @@ func TestAWrongSumHasItsSize(t *testing.T) {
 		return tr.result(t)
 	}
 
-	assert.Equal(t, "n1 has counted 3 too much. The first impossible read was at 4.000s: n1 returned 6, when the deltas "+
-		"so far allowed at most 3.\nbefore that, it had received 1 delta; the last came from n0 at 0.100s: "+
+	assert.Equal(t, "n1 has counted 3 too much. The first impossible read was at 4.000s: n1 returned 6, "+
+		"when the deltas so far allowed at most 3.\nbefore that, it had received 1 delta; the last came from n0 at 0.100s: "+
 		`{"delta":3,"type":"delta"}`, causeOf(t, counter(2)))
 	assert.Equal(t, "n1 has counted 3 too little. It has returned 0 in every read since 4.000s.\n1 message to it was "+
 		`dropped (1 delta), the last by cut 1 -> 2 from 0s to 1s, from n0 at 0.100s: {"delta":3,"type":"delta"}`,

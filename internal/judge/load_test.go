@@ -18,7 +18,8 @@ import (
 	"gossip/internal/judge/verdict"
 )
 
-// losing returns a Config.CPUWait for a machine that loses a fraction of the time between two times since its first call.
+// losing returns a Config.CPUWait for a machine that loses a fraction of the time between two times, which
+// count from its first call.
 func losing(fraction float64, from, to time.Duration) func() time.Duration {
 	var began time.Time
 	return func() time.Duration {
@@ -55,13 +56,16 @@ func TestLoad(t *testing.T) {
 		outcome   Outcome
 		warning   string
 	}{
-		"a pass stays one":              {with(floods), Limits{}, losing(0.9, 0, always), Valid, "90% of the workload"},
-		"slow nodes lose values":        {with(isSlow), Limits{}, losing(0.9, 0, always), Inconclusive, "90% of the recovery"},
-		"prompt nodes lose values":      {nil, Limits{}, losing(0.9, 0, always), Invalid, "90% of the workload"},
-		"the load is moderate":          {nil, Limits{}, losing(0.4, 0, always), Invalid, ""},
-		"the recovery had all its time": {with(isSlow), Limits{}, losing(0.9, 0, 4*time.Second), Invalid, "of the workload"},
-		"no load invents a value":       {with(invents), Limits{}, losing(0.9, 0, always), Invalid, "of the workload"},
-		"no load repeats a value":       {with(repeatsValues), Limits{}, losing(0.9, 0, always), Invalid, "of the workload"},
+		"a pass stays one": {with(floods), Limits{}, losing(0.9, 0, always), Valid, "90% of the workload"},
+		"slow nodes lose values": {with(isSlow), Limits{}, losing(0.9, 0, always), Inconclusive,
+			"90% of the recovery"},
+		"prompt nodes lose values": {nil, Limits{}, losing(0.9, 0, always), Invalid, "90% of the workload"},
+		"the load is moderate":     {nil, Limits{}, losing(0.4, 0, always), Invalid, ""},
+		"the recovery had all its time": {with(isSlow), Limits{}, losing(0.9, 0, 4*time.Second), Invalid,
+			"of the workload"},
+		"no load invents a value": {with(invents), Limits{}, losing(0.9, 0, always), Invalid, "of the workload"},
+		"no load repeats a value": {with(repeatsValues), Limits{}, losing(0.9, 0, always), Invalid,
+			"of the workload"},
 		"a limit is missed narrowly": {with(floods), maxLatency(330), losing(0.45, 0, always), Inconclusive,
 			"45% of the spread of the slowest value"},
 		"a limit is missed by far":       {with(floods), maxLatency(100), losing(0.45, 0, always), Invalid, ""},
@@ -119,11 +123,12 @@ func TestDefiniteProblemsEndTheRecovery(t *testing.T) {
 		kind       verdict.Kind
 		recoveryMS float64
 	}{
-		"invented":   {"broadcast", answersReads(func(v []any) []any { return append(v, 7) }), verdict.Invented, 0},
-		"duplicated": {"broadcast", answersReads(func(v []any) []any { return append(v, v...) }), verdict.Duplicated, 0},
-		"too high":   {"g-counter", counts(1000), verdict.WrongSum, 0},
-		"negative":   {"g-counter", counts(-1), verdict.WrongSum, 0},
-		"too low":    {"g-counter", counts(1), verdict.WrongSum, 3000},
+		"invented": {"broadcast", answersReads(func(v []any) []any { return append(v, 7) }), verdict.Invented, 0},
+		"duplicated": {"broadcast", answersReads(func(v []any) []any { return append(v, v...) }),
+			verdict.Duplicated, 0},
+		"too high": {"g-counter", counts(1000), verdict.WrongSum, 0},
+		"negative": {"g-counter", counts(-1), verdict.WrongSum, 0},
+		"too low":  {"g-counter", counts(1), verdict.WrongSum, 3000},
 		"above the sum, but only while negative deltas are late": {"pn-counter", counts(20), verdict.WrongSum, 3000},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -185,7 +190,7 @@ func TestExitUnderLoad(t *testing.T) {
 			lines := bufio.NewScanner(in)
 			for began := time.Now(); lines.Scan() && time.Since(began) < 2*time.Second; {
 				m := gjson.Parse(lines.Text())
-				fmt.Fprintf(out, `{"src": "n0", "dest": "c0", "body": {"type": "%s_ok", "in_reply_to": %s, "echo": %q}}`+"\n",
+				fmt.Fprintf(out, `{"src":"n0","dest":"c0","body":{"type":"%s_ok","in_reply_to":%s,"echo":%q}}`+"\n",
 					m.Get("body.type"), m.Get("body.msg_id"), m.Get("body.echo"))
 			}
 			time.Sleep(wait)

@@ -36,9 +36,14 @@ func (r *Result) describeSpread(s explain.Spread, choice string) explain.Account
 // addReasons adds why nodes lack a value. Nodes with the same reason share a detail. The nodes next to a holder come
 // first, because the value stopped spreading there.
 func (r *Result) addReasons(account *explain.Account, reasons []explain.Reason) {
-	isFarFromHolder := func(reason explain.Reason) bool { return reason.Holder == 0 }
-	near := slices.DeleteFunc(slices.Clone(reasons), isFarFromHolder)
-	far := slices.DeleteFunc(slices.Clone(reasons), func(reason explain.Reason) bool { return !isFarFromHolder(reason) })
+	var near, far []explain.Reason
+	for _, reason := range reasons {
+		if reason.Holder != 0 {
+			near = append(near, reason)
+		} else {
+			far = append(far, reason)
+		}
+	}
 
 	var texts []string
 	nodes := make(map[string][]int) // by the text of their reason

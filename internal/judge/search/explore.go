@@ -128,8 +128,8 @@ func (e *exploration) handleEnd(t *trial) {
 	}
 }
 
-// handleOverload repeats an inconclusive run, unless the search gives up. If the repetition fails, that settles the run.
-// If it passes, that settles nothing: a bug need not show in every run of a case.
+// handleOverload repeats an inconclusive run, unless the search gives up. If the repetition fails, that settles the
+// run. If it passes, that settles nothing: a bug need not show in every run of a case.
 func (e *exploration) handleOverload(t *trial) {
 	if t.wasAlone {
 		e.overloadsAlone++

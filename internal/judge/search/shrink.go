@@ -139,7 +139,7 @@ func (s *searcher) chooseReliable(ctx context.Context, steps []repeats, g goal) 
 	return last, counted
 }
 
-// shrinkSlots returns how many quick runs may be under way. They are smaller than the runs that the slots are meant for.
+// shrinkSlots returns how many quick runs may be under way. They are smaller than the drawn runs.
 func (s *searcher) shrinkSlots() int { return 2 * s.currentSlots() }
 
 // The values of the argument seedStep of repeat.
