@@ -233,10 +233,10 @@ func TestWaitsGrowForASlowProgram(t *testing.T) {
 	assert.Equal(t, []time.Duration{30 * second, 20 * second, 20 * second}, all())
 }
 
-// TestARareFailureIsRepeatedOften: 0.5 to the 7th and (1 - 1.5/9) to the 26th power are the first below 1%.
+// TestARareFailureIsRepeatedOften: (1 - 3.5/9) to the 10th and (1 - 0.5/9) to the 81st power are the first below 1%.
 func TestARareFailureIsRepeatedOften(t *testing.T) {
 	t.Parallel()
-	for failures, want := range map[int]int{8: 5, 4: 10, 1: 30, 0: 50} {
+	for failures, want := range map[int]int{8: 5, 4: 10, 1: 85, 0: 100} {
 		assert.Equal(t, want, repeats{runs: 8, failures: failures}.repeatsToShow())
 	}
 }

@@ -89,9 +89,13 @@ func (s *searcher) findSteps(ctx context.Context, original testCase, g goal, isA
 			break
 		}
 
-		last := steps[len(steps)-1].testCase
-		s.report(asStatus, "shrinking a run of %v, for up to %v", last, time.Until(deadline).Round(time.Second))
-		if step, ok := s.chooseSmallest(ctx, reduce(last), g); ok {
+		last := steps[len(steps)-1]
+		left := time.Until(deadline).Round(time.Second)
+		s.report(asStatus, "shrinking a run of %v, for up to %v", last.testCase, left)
+
+		step := s.chooseSmallest(ctx, reduce(last.testCase), g)
+		isLessReliable := last.failsOften() && !step.failsOften()
+		if step.failsAtAll() && !isLessReliable {
 			steps = append(steps, step)
 			s.report(isAnnounced(), "shrunk to %v", step.testCase)
 		}
@@ -100,28 +104,25 @@ func (s *searcher) findSteps(ctx context.Context, original testCase, g goal, isA
 }
 
 // chooseSmallest runs candidates that are ordered from small to large. It returns the first candidate that fails
-// often, or else the first that fails at all.
+// often, or else the one that fails most.
 //
 // The runs of a candidate have different seeds. A bug may depend on which requests are made and which messages are
 // lost, and the original seed does not keep these in a smaller case.
-func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase, g goal) (repeats, bool) {
+func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase, g goal) repeats {
 	if len(candidates) == 0 {
-		return repeats{}, false
+		return repeats{}
 	}
 
 	slotsEach := max(s.shrinkSlots()/len(candidates), 1)
 	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), successiveSeeds, g)
 	if i := slices.IndexFunc(results, repeats.failsOften); i >= 0 {
-		return results[i], true
+		return results[i]
 	}
-	if i := slices.IndexFunc(results, repeats.failsAtAll); i >= 0 {
-		return results[i], true
-	}
-	return repeats{}, false
+	return slices.MaxFunc(results, func(a, b repeats) int { return a.failures - b.failures })
 }
 
-// chooseReliable repeats the last step, and returns its index and the result. If that step does not fail again, it
-// prefers the step before, provided that that one does.
+// chooseReliable repeats the last step, and returns its index and the result. If that step fails rarely, it also
+// repeats the step before, and prefers that one if it fails more often.
 func (s *searcher) chooseReliable(ctx context.Context, steps []repeats, g goal) (int, repeats) {
 	count := func(step int) repeats {
 		return s.repeat(ctx, []testCase{steps[step].testCase}, finalRepeats, sameSeed, g)[0]
@@ -129,11 +130,13 @@ func (s *searcher) chooseReliable(ctx context.Context, steps []repeats, g goal) 
 
 	last := len(steps) - 1
 	counted := count(last)
-	if last == 0 || counted.failsAtAll() {
+	failsRarely := 4*counted.failures < counted.runs
+	if last == 0 || !failsRarely {
 		return last, counted
 	}
 
-	if before := count(last - 1); before.failsAtAll() {
+	before := count(last - 1)
+	if before.failures > counted.failures {
 		return last - 1, before
 	}
 	return last, counted
@@ -203,10 +206,10 @@ func (r shrunk) describe(article string) string {
 
 // repeatsToShow returns how many runs it takes to see the failure with a probability of 99%, as a round number.
 func (r repeats) repeatsToShow() int {
-	const missProbability, step, most = 0.01, 5, 50
+	const missProbability, step, most = 0.01, 5, 100
 
-	// Add half a failure and half a pass, so that the estimate is neither 0 nor 1.
-	chance := (float64(r.failures) + 0.5) / float64(r.runs+1)
+	// Estimate the chance of a failure on the low side, because the case was chosen for having failed.
+	chance := max(float64(r.failures)-0.5, 0.25) / float64(r.runs+1)
 	needed := math.Log(missProbability) / math.Log(1-chance)
 	return min(step*int(math.Ceil(needed/step)), most)
 }
