@@ -45,9 +45,19 @@ func (h *host) accountOf(r *Result, p verdict.Problem) (explain.Account, bool) {
 	case verdict.Silent:
 		return h.accountOfSilence(p.Nodes)
 	case verdict.NoSuccess:
-		return h.accountOfSilence(slices.Collect(h.cfg.Graph.IDs()))
+		return h.accountOfNoSuccess()
 	}
 	return explain.Account{}, false
+}
+
+// accountOfNoSuccess explains failed requests by a silent node, or else by the errors of the services.
+func (h *host) accountOfNoSuccess() (explain.Account, bool) {
+	if account, ok := h.accountOfSilence(slices.Collect(h.cfg.Graph.IDs())); ok {
+		return account, true
+	}
+
+	errors := explain.ServiceErrors(&h.history)
+	return explain.Account{Text: "The services have refused requests:", Details: []string{errors}}, errors != ""
 }
 
 // accountOfSum explains the final read of a node, if that read is outside the range of the possible sums.

@@ -127,11 +127,69 @@ func TestAWrongSumHasItsSize(t *testing.T) {
 	}
 
 	assert.Equal(t, "n1 has counted 3 too much. The first impossible read was at 4.000s: n1 returned 6, "+
-		"when the deltas so far allowed at most 3.\nbefore that, it had received 1 delta; the last came from n0 at 0.100s: "+
-		`{"delta":3,"type":"delta"}`, causeOf(t, counter(2)))
+		"when the deltas so far allowed at most 3.\nbefore that, it had received 1 delta; "+
+		`the last came from n0 at 0.100s: {"delta":3,"type":"delta"}`, causeOf(t, counter(2)))
 	assert.Equal(t, "n1 has counted 3 too little. It has returned 0 in every read since 4.000s.\n1 message to it was "+
 		`dropped (1 delta), the last by cut 1 -> 2 from 0s to 1s, from n0 at 0.100s: {"delta":3,"type":"delta"}`,
 		causeOf(t, counter(1, "cut 1 -> 2 to 1s")))
+}
+
+// updatesOnce keeps a counter in lin-kv. It makes the given update after each read of the counter, and never retries.
+// It tells its client about a missing key, but ignores other errors.
+func updatesOnce(update func(from, to int64) body) behavior {
+	const missingKey = 20
+	return func(n *testNode, m *testMessage) bool {
+		isAnswerToRead := m.Body.InReplyTo == 1
+		switch {
+		case m.Body.Type == "add" || m.Body.Type == "read":
+			n.requests = []*testMessage{m}
+			n.send("lin-kv", body{"type": "read", "key": "sum", "msg_id": 1})
+		case m.Src != "lin-kv":
+			return false
+		case isAnswerToRead && n.requests[0].Body.Type == "read":
+			n.reply(n.requests[0], body{"value": m.Body.Value})
+		case isAnswerToRead:
+			request := update(m.Body.Value, m.Body.Value+n.requests[0].Body.Delta)
+			request["key"], request["msg_id"] = "sum", 2
+			n.send("lin-kv", request)
+		case m.Body.Code == missingKey:
+			n.send(n.requests[0].Src, body{"type": "error", "code": 11, "in_reply_to": n.requests[0].Body.ID})
+		default:
+			n.reply(n.requests[0], nil)
+		}
+		return true
+	}
+}
+
+func TestALostUpdateHasItsRequests(t *testing.T) {
+	t.Parallel()
+	cause := func(update func(from, to int64) body) string {
+		return causeOf(t, (&trial{behaviors: with(updatesOnce(update)), nodes: 3, change: func(c *Config) {
+			c.Workload, c.Rate = "g-counter", 50
+		}}).result(t))
+	}
+
+	assert.Regexp(t, `^The nodes agree, but have counted \d+ too little.\n`+
+		`n\d read the key "sum" at \S+ and wrote \d+ at \S+, but n\d had written \d+ in between$`,
+		cause(func(_, to int64) body { return body{"type": "write", "value": to} }))
+	assert.Regexp(t, `^The nodes agree, but have counted \d+ too little.\n`+
+		`\d+ requests got an error such as this one, from lin-kv to n\d at \S+: .*"code":22`,
+		cause(func(from, to int64) body {
+			return body{"type": "cas", "from": from, "to": to, "create_if_not_exists": true}
+		}))
+	assert.Regexp(t, `^The services have refused requests:\n\d+ requests got an error .*"code":20`,
+		cause(func(from, to int64) body { return body{"type": "cas", "from": from, "to": to} }))
+}
+
+// TestAWrongFormComesBeforeTheLoss has a limit on messages, so that no early round ends the run.
+func TestAWrongFormComesBeforeTheLoss(t *testing.T) {
+	t.Parallel()
+	quotes := on("read", func(n *testNode, m *testMessage) { n.reply(m, body{"messages": []string{"1000000"}}) })
+	r := (&trial{behaviors: with(quotes, floods), nodes: 2, change: func(c *Config) {
+		c.Limits.MaxMessagesPerOp = new(20.0)
+	}}).result(t)
+	assert.Equal(t, verdict.Invented, r.Problems[0].Kind)
+	assert.Contains(t, r.Cause.Text, `The first was "1000000"`)
 }
 
 func TestASilentNodeHasItsLastLines(t *testing.T) {
@@ -142,13 +200,14 @@ func TestASilentNodeHasItsLastLines(t *testing.T) {
 	})
 	r := twoNodes(t, deadlocks, floods).result(t)
 	assert.Equal(t, []verdict.Kind{verdict.Silent}, kindsOf(r))
-	assert.Equal(t, "n1 has answered no request since the read at 4.000s, and it writes nothing any more.\n"+
+	assert.Equal(t, "n1 has not answered the read at 4.000s or any later request, and it writes nothing any more. "+
+		"Check whether it waits for a lock, or for a reply in the loop that reads its input.\n"+
 		`at 0.100s, it received from n0: {"type":"gossip","values":[1000000]}`+"\n"+
 		`at 0.100s, it wrote its last line to n0: {"type":"ack"}`+"\n"+
 		`at 4.000s, it then received from c1: {"type":"read","msg_id":3}`, causeOf(t, r))
 
 	waitsForPeer := on("read", func(n *testNode, _ *testMessage) { n.toPeers("", body{"type": "pull"}) })
-	assert.Regexp(t, `^n1 has answered no request since the read at 4.000s, but it went on sending messages.\n`+
+	assert.Regexp(t, `^n1 has not answered the read at 4.000s or any later request, but it went on sending .*\n`+
 		`since then it has sent 2 pull, and received nothing\n`,
 		causeOf(t, twoNodes(t, at("n1", waitsForPeer), floods).result(t)))
 }

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"gossip/internal/base/text"
@@ -20,7 +21,10 @@ type Limits struct {
 // needValues reports whether a limit is set that applies only to a workload with values.
 func (l Limits) needValues() bool { return l.MaxLatency != nil || l.MaxMedianLatency != nil }
 
-const maxLatencyFlag = "max-latency"
+const (
+	maxLatencyFlag  = "max-latency"
+	maxMessagesFlag = "max-messages-per-op"
+)
 
 // Check is a figure with its limit.
 type Check struct {
@@ -68,12 +72,17 @@ func (r *Result) checkLimits(l Limits) {
 	}
 }
 
+// misses reports whether the run has missed the limit of a flag.
+func (r *Result) misses(flag string) bool {
+	return slices.ContainsFunc(r.Limits, func(c Check) bool { return c.Flag == flag && !c.IsMet })
+}
+
 // figures returns the figures of the run with their limits. It omits the latencies if none were measured. Such a
 // run has no stable value, so it is invalid anyway.
 func (r *Result) figures(l Limits) []figure {
 	figures := []figure{
 		{
-			flag:   "max-messages-per-op",
+			flag:   maxMessagesFlag,
 			name:   "the number of messages per operation",
 			limit:  l.MaxMessagesPerOp,
 			value:  r.Messages.PerOperation,

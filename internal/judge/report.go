@@ -81,8 +81,7 @@ func (r *Result) isShownValueOfInterest() bool {
 		return !r.isShownValueLost()
 	}
 
-	missesLatency := slices.ContainsFunc(r.Limits, func(c Check) bool { return !c.IsMet && c.Flag == maxLatencyFlag })
-	return !r.isWrong() && (r.IsValid || missesLatency)
+	return !r.isWrong() && (r.IsValid || r.misses(maxLatencyFlag))
 }
 
 func writeAccount(p text.Page, account explain.Account) {

@@ -166,8 +166,8 @@ func TestStackTraceInTheLog(t *testing.T) {
 			return errors.Join(tr.main(ctx, in, out), errors.New("Exception in thread 1: KeyError"))
 		})
 	}
-	assert.Equal(t, []string{"the log of n0 has a stack trace, and ends with: Exception in thread 1: KeyError"},
-		tr.result(t).Warnings)
+	assert.Equal(t, []string{"the logs of n0, n1 have a stack trace; the first ends with: " +
+		"Exception in thread 1: KeyError"}, tr.result(t).Warnings)
 }
 
 func TestLimits(t *testing.T) {

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -22,13 +23,13 @@ func (h *host) addWarnings(r *Result) {
 	if h.history.IsIdle {
 		r.Warn("with --rate 0, the clients submit nothing, so the run tests only the setup and any final reads")
 	}
-	if r.Rate.Reached < lowRate*r.Rate.Target {
+	if r.Rate.Reached < lowRate*r.Rate.Target && !r.isWrong() { // a wrong run shows no figures
 		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
 			"a program that batches then needs more messages per operation")
 	}
 	if storm := explain.ErrorStorm(&h.history); storm != "" {
 		r.Warn("%s", storm)
-	} else if r.Messages.PerOperation > manyMessages {
+	} else if r.Messages.PerOperation > manyMessages || r.misses(maxMessagesFlag) {
 		r.Warn("the nodes send very many messages: %s", explain.Storm(&h.history))
 	}
 
@@ -93,7 +94,7 @@ func (h *host) warnOfLateFaults(r *Result) map[int]bool {
 	return hasWarning
 }
 
-// warnOfStackTrace warns of the first live node whose log has a stack trace near its end. Such an error is easy to
+// warnOfStackTrace warns of the live nodes whose logs have a stack trace near their end. Such an error is easy to
 // miss: if it ends only a background thread, the node goes on answering.
 func (h *host) warnOfStackTrace(r *Result) {
 	// These texts begin the stack traces of Python, Java and Rust.
@@ -102,14 +103,22 @@ func (h *host) warnOfStackTrace(r *Result) {
 			strings.HasPrefix(line, "Exception in thread") || strings.Contains(line, "' panicked at ")
 	}
 
+	var ids []int
+	var lastLine string // of the first log with a stack trace
 	for _, n := range h.nodes {
 		if n.instance == nil {
 			continue
 		}
 		if tail := n.instance.process.LogTail(); slices.ContainsFunc(tail, beginsTrace) {
-			r.Warn("the log of %s has a stack trace, and ends with: %s", n.name,
-				excerpt(tail[len(tail)-1], excerptLength))
-			return
+			ids = append(ids, n.id)
+			lastLine = cmp.Or(lastLine, excerpt(tail[len(tail)-1], excerptLength))
 		}
+	}
+
+	switch {
+	case len(ids) == 1:
+		r.Warn("the log of %s has a stack trace, and ends with: %s", h.cfg.Names.List(ids...), lastLine)
+	case len(ids) > 1:
+		r.Warn("the logs of %s have a stack trace; the first ends with: %s", h.cfg.Names.List(ids...), lastLine)
 	}
 }

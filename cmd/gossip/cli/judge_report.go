@@ -99,7 +99,7 @@ func (o *judgeOptions) nextStep(result *judge.Result) string {
 	next := "add --logs DIR to keep the logs of the nodes and all messages"
 	switch {
 	case result.Problems[0].Kind == verdict.LimitMissed:
-		next = "the nodes are correct, but miss a limit"
+		next = "the replies in this run were right, but it misses a limit"
 	case len(result.Lost) > 0 && o.trace != "":
 		next = replayHint(o.trace)
 	case o.logs != "":

@@ -72,8 +72,12 @@ func findArrivals(h *history.History, node int, match func(*history.Packet) bool
 	arrivals := findPackets(h, func(p *history.Packet) bool {
 		return int(p.To) == node && p.HasArrived() && match(p)
 	})
-	slices.SortStableFunc(arrivals, func(a, b *history.Packet) int { return cmp.Compare(a.EndedAt, b.EndedAt) })
+	sortByArrival(arrivals)
 	return arrivals
+}
+
+func sortByArrival(packets []*history.Packet) {
+	slices.SortStableFunc(packets, func(a, b *history.Packet) int { return cmp.Compare(a.EndedAt, b.EndedAt) })
 }
 
 // firstRead returns the successful read that ended first among those that satisfy match, or nil.

@@ -73,7 +73,7 @@ func describeCopies(h *history.History, read *history.Operation, index int) stri
 	if len(sources) == 0 {
 		return "; no message to it had named the value"
 	}
-	return "; it had got it " + strings.Join(sources, "; ")
+	return "; it had got it " + strings.Join(sources, ", and ")
 }
 
 // describeSources groups some arrivals by their type and sender, and returns a phrase for each group, such as
@@ -104,7 +104,7 @@ func describeSources(h *history.History, arrivals []*history.Packet) (phrases []
 		}
 	}
 	if len(sources) > MaxDetails {
-		phrases = append(phrases, "and in further messages")
+		phrases = append(phrases, "in further messages")
 	}
 	return phrases
 }

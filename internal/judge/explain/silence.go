@@ -7,6 +7,8 @@ import (
 	"gossip/internal/judge/history"
 )
 
+const blockedHint = "Check whether it waits for a lock, or for a reply in the loop that reads its input."
+
 // Silence says when a node stopped answering its clients, and what it last wrote and received. It returns false if the
 // node has answered its last request, if only with an error.
 func Silence(h *history.History, node int, last history.LastLines) (Account, bool) {
@@ -15,11 +17,11 @@ func Silence(h *history.History, node int, last history.LastLines) (Account, boo
 		return Account{}, false
 	}
 
-	stopped := fmt.Sprintf("%s has answered no request since the %s at %s", h.Names.Name(node), first.Type,
+	stopped := fmt.Sprintf("%s has not answered the %s at %s or any later request", h.Names.Name(node), first.Type,
 		history.Time(first.BeganAt))
 	isStillWriting := last.Output.At > first.BeganAt+usualRetry
 	if !isStillWriting {
-		a := Account{Text: stopped + ", and it writes nothing any more."}
+		a := Account{Text: stopped + ", and it writes nothing any more. " + blockedHint}
 		addLine(&a, "it received", "from", last.InputBefore)
 		addLine(&a, "it wrote its last line", "to", last.Output)
 		for _, line := range last.InputAfter {

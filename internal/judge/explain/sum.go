@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -12,18 +13,26 @@ import (
 
 // WrongSum explains the final read of a counter that is outside the possible sums, which range from low to high.
 func WrongSum(h *history.History, final *history.Operation, low, high int64) Account {
-	name := h.Names.Name(final.Node)
+	subject := h.Names.Name(final.Node) + " has"
+	isAgreed := doAllAgree(h, final)
+	if isAgreed {
+		subject = "The nodes agree, but have"
+	}
+
 	var a Account
 	if final.Count > high {
-		a.Text = fmt.Sprintf("%s has counted %d too much.", name, final.Count-high)
+		a.Text = fmt.Sprintf("%s counted %d too much.", subject, final.Count-high)
 	} else {
-		a.Text = fmt.Sprintf("%s has counted %d too little.", name, low-final.Count)
+		a.Text = fmt.Sprintf("%s counted %d too little.", subject, low-final.Count)
 	}
 
 	bounds := newSumBounds(h)
 	read := firstRead(h, func(op *history.Operation) bool { return !bounds.at(op.EndedAt).allows(op.Count) })
 	if read == nil {
-		describeStandstill(h, final, &a)
+		if !isAgreed { // otherwise the nodes have passed on all that they have
+			describeStandstill(h, final, &a)
+		}
+		describeLostUpdates(h, &a)
 		return a
 	}
 
@@ -38,6 +47,29 @@ func WrongSum(h *history.History, final *history.Operation, low, high int64) Acc
 		a.AddDetail("%s", describeInputBefore(h, read))
 	}
 	return a
+}
+
+// doAllAgree reports whether there are several final reads, and all have returned the same sum as final.
+func doAllAgree(h *history.History, final *history.Operation) bool {
+	count := 0
+	for _, op := range h.Operations {
+		if op.Purpose != history.FinalRead {
+			continue
+		}
+		if !op.IsSuccessfulRead() || op.Count != final.Count {
+			return false
+		}
+		count++
+	}
+	return count > 1
+}
+
+// describeLostUpdates adds how deltas can have been lost in a service: by a write that has replaced another, or else by
+// requests that have failed.
+func describeLostUpdates(h *history.History, a *Account) {
+	if words := cmp.Or(describeOverwrite(h), ServiceErrors(h)); words != "" {
+		a.AddDetail("%s", words)
+	}
 }
 
 // sumBound is the range of values that a counter can have once some deltas have been submitted.

@@ -71,8 +71,8 @@ func Set(h *history.History) Verdict {
 		Excused:      v.Excused.Len(),
 	}
 
+	v.checkContents(reads) // comes first, because a value that is returned in a wrong form is also missing
 	v.checkMissing(finals)
-	v.checkContents(reads)
 	v.checkRefusals(h, known)
 	if len(v.Problems) == 0 && len(stable) == 0 && !h.IsIdle {
 		v.Reject(NoSuccess, nil, "no value is in the final reads, so the run shows nothing about the program")
