@@ -15,10 +15,13 @@ import csv
 import hashlib
 import json
 import os
+import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
@@ -30,14 +33,14 @@ CHECKS = {
     "budget": "grid -n 25 --rate 100 --latency 100ms --max-messages-per-op 20 --max-latency 2s --min-rate 95",
 }
 
-# The file that marks a kind of submission, the command that builds it, and the command that runs it. The
-# first kind that fits applies. A Makefile or an executable node serves for any language.
+# The file that marks a kind of submission, the shell command that builds it, and the command that runs it.
+# The first kind that fits applies. A Makefile or an executable node serves for any language.
 LANGUAGES = [
-    ("Makefile", "make", "./node"),
-    ("go.mod", "go build -o node .", "./node"),
-    ("main.go", "go build -o node main.go", "./node"),
     ("node.py", "", "python3 node.py"),
     ("node.js", "", "node node.js"),
+    ("Makefile", "make", "./node"),
+    ("go.mod", "go build -o node .", "./node"),
+    ("main.go", "go build -o node *.go", "./node"),
     ("node", "chmod u+x node", "./node"),
 ]
 
@@ -49,6 +52,11 @@ PASS, FAIL, NO_GRADE = "pass", "fail", "no grade"
 # The exit codes of gossip judge that decide a grade, and the code for a machine that was too busy.
 GRADES = {0: PASS, 1: FAIL, 3: FAIL}
 INCONCLUSIVE = 5
+
+TABLE = "grades.csv"
+
+# Set after Ctrl-C, so that no further command begins.
+interrupted = threading.Event()
 
 
 @dataclass
@@ -123,8 +131,8 @@ class Submission:
         copy = self.reports / "program"
         shutil.rmtree(copy, ignore_errors=True)
         shutil.copytree(self.source, copy, symlinks=True)
-        if build and self.call(shlex.split(build), "build.log", "build.log") != 0:
-            error = last_line(self.reports / "build.log")
+        if build and self.call(["sh", "-c", build], "build.log", "build.log") != 0:
+            error = first_error(self.reports / "build.log")
             self.conclude_open_checks(Result(FAIL, f"{build} failed: {error}"))
         return shlex.split(run)
 
@@ -140,17 +148,20 @@ class Submission:
             return Result(PASS)
         reason = read_summary(self.reports / f"{check}.xml")
         if not reason:  # the judge has not reached a verdict
-            error = last_line(self.reports / f"{check}.log", "error: ")
-            return Result(NO_GRADE, error or f"exit code {code}")
+            error = first_error(self.reports / f"{check}.log").removeprefix("error: ")
+            cannot_be_run = '"./node"' in error
+            return Result(FAIL if cannot_be_run else NO_GRADE, error or f"exit code {code}")
         return Result(GRADES.get(code, NO_GRADE), reason, is_inconclusive=code == INCONCLUSIVE)
 
     def call(self, command: list[str], output: str, errors: str) -> int:
         """Runs a command in the copy of the submission, with its output in two files of the reports."""
+        if interrupted.is_set():
+            raise InterruptedError("interrupted")
         for name in (output, errors):
             (self.reports / name).unlink(missing_ok=True)
 
         with open(self.reports / output, "ab") as stdout, open(self.reports / errors, "ab") as stderr:
-            return subprocess.call(
+            code = subprocess.call(
                 command,
                 cwd=self.reports / "program",
                 stdin=subprocess.DEVNULL,
@@ -158,6 +169,10 @@ class Submission:
                 stderr=stderr,
                 timeout=TIME_LIMIT,
             )
+
+        if code in (-signal.SIGINT, 128 + signal.SIGINT):
+            raise InterruptedError("interrupted")
+        return code
 
 
 def digest(directory: Path) -> str:
@@ -176,14 +191,21 @@ def read_summary(junit: Path) -> str:
         outcome = ElementTree.parse(junit).find(".//*[@message]")
     except ElementTree.ParseError:
         return ""
-    return "" if outcome is None else outcome.attrib["message"].removeprefix("invalid: ")
+    if outcome is None:
+        return ""
+
+    summary = outcome.attrib["message"].removeprefix("invalid: ")
+    quotes = [line.strip() for line in (outcome.text or "").splitlines() if line.startswith("  ")]
+    if outcome.tag == "error" and quotes:  # the error quotes the program's output, or the end of its log
+        return f"{summary}: {quotes[-1]}"
+    return summary
 
 
-def last_line(log: Path, prefix: str = "") -> str:
-    """Returns the last line of a log that begins with a prefix, without that prefix."""
-    lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
-    matches = [line for line in lines if line.strip() and line.startswith(prefix)]
-    return matches[-1].removeprefix(prefix).strip() if matches else ""
+def first_error(log: Path) -> str:
+    """Returns the first line of a log that names an error or a line of a file, or else its last line."""
+    lines = log.read_text(encoding="utf-8", errors="replace").strip().splitlines() or [""]
+    errors = [line for line in lines if re.search(r"\berror\b|\.\w+:\d+:", line)]
+    return (errors[0] if errors else lines[-1]).strip()
 
 
 def printable(text: str) -> str:
@@ -215,6 +237,9 @@ def grade_all(submissions: list[Submission], jobs: int) -> None:
     pool = ThreadPoolExecutor(jobs)
     try:
         list(pool.map(Submission.grade, submissions))
+    except KeyboardInterrupt:
+        interrupted.set()
+        raise
     finally:
         pool.shutdown(cancel_futures=True)
 
@@ -238,6 +263,8 @@ def read_arguments() -> argparse.Namespace:
         parser.error(f"{arguments.submissions} is not a directory")
     if arguments.results.resolve().is_relative_to(arguments.submissions.resolve()):
         parser.error("RESULTS must be outside of SUBMISSIONS")
+    if (arguments.submissions / TABLE).is_dir():
+        parser.error(f"a submission cannot have the name {TABLE}; rename its directory")
     if arguments.jobs < 1 or arguments.seed < 0:
         parser.error("--jobs must be at least 1, and --seed at least 0")
     if not shutil.which("gossip"):
@@ -254,7 +281,7 @@ def main() -> int:
         sys.exit(f"{arguments.submissions} has no directories; put each submission into one")
     submissions = [Submission(source, results / source.name, arguments.seed) for source in sources]
 
-    table = results / "grades.csv"
+    table = results / TABLE
     try:
         results.mkdir(parents=True, exist_ok=True)
         try:

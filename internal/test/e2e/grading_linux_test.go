@@ -34,7 +34,7 @@ func TestLongGrading(t *testing.T) {
 		r.output(t, "python3 grade.py class results")
 		rows, err := csv.NewReader(strings.NewReader(readText(t, r.dir+"/results/grades.csv"))).ReadAll()
 		require.NoError(t, err)
-		require.Len(t, rows, 5)
+		require.Len(t, rows, 6)
 		return rows
 	}
 
@@ -43,17 +43,18 @@ func TestLongGrading(t *testing.T) {
 	write("class/=empty/notes.txt", "")
 	write("class/ada/node.py", readText(t, examplesDir+"/flood.py"))
 	write("class/ben/node", "#!/bin/sh\necho started >>"+r.dir+"/starts\necho hello\nexec cat\n")
-	write("class/cleo/Makefile", "node:\n\t@echo no compiler; exit 1\n")
+	write("class/cleo/Makefile", "node:\n\t@echo node.c:3: error: no x; exit 1\n")
+	write("class/dan/Makefile", "nothing:\n")
 
 	rows := grade()
 	assert.Equal(t, []string{"submission", "alone", "alone reason", "apart", "apart reason"}, rows[0])
 	assert.Equal(t, []string{"'=empty", "fail"}, rows[1][:2], "a spreadsheet must not see a formula")
-	assert.Contains(t, rows[1][2], "none of the files Makefile")
+	assert.Contains(t, rows[1][2], "none of the files node.py")
 	assert.Equal(t, []string{"ada", "pass", "", "fail"}, rows[2][:4])
 	assert.Contains(t, rows[2][4], "lost 1 of 1 value")
-	assert.Equal(t, []string{"ben", "fail", "node n0: line 1 of its output is not JSON"}, rows[3][:3])
-	assert.Equal(t, []string{"cleo", "fail"}, rows[4][:2])
-	assert.Contains(t, rows[4][2], "make failed")
+	assert.Equal(t, []string{"ben", "fail", "node n0: line 1 of its output is not JSON: hello"}, rows[3][:3])
+	assert.Equal(t, []string{"cleo", "fail", "make failed: node.c:3: error: no x"}, rows[4][:3])
+	assert.Equal(t, []string{"dan", "fail", `the program "./node" does not exist`}, rows[5][:3])
 	assert.FileExists(t, r.dir+"/results/ada/apart/messages.jsonl")
 
 	starts := readText(t, r.dir+"/starts")
