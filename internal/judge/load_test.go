@@ -16,6 +16,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/judge/verdict"
+	"gossip/internal/model/link"
 )
 
 // losing returns a Config.CPUWait for a machine that loses a fraction of the time between two times, which
@@ -202,4 +203,19 @@ func TestExitUnderLoad(t *testing.T) {
 		require.ErrorContains(t, err, "exited with code 1")
 		assert.Equal(t, kind, problem.KindOf(err))
 	}
+}
+
+// TestLoadDoesNotExcuseAStaleRead: seq-kv can give the last round newer values than the early rounds.
+func TestLoadDoesNotExcuseAStaleRead(t *testing.T) {
+	t.Parallel()
+	var outcomes []Outcome
+	for seed := range uint64(10) {
+		r := (&trial{behaviors: with(countsInService("seq-kv")), nodes: 5, change: func(c *Config) {
+			c.Workload, c.Spec.Seed, c.CPUWait = "g-counter", seed, losing(0.9, 0, time.Hour)
+			c.Network.Latency = link.Constant(time.Millisecond)
+		}}).result(t)
+		outcomes = append(outcomes, r.Outcome)
+	}
+	assert.Contains(t, outcomes, Invalid)
+	assert.NotContains(t, outcomes, Inconclusive)
 }

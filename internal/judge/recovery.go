@@ -22,8 +22,8 @@ type recovery struct {
 	beganAt time.Duration
 	rounds  []round // the rounds that have ended
 
-	leastShortfall float64       // the shortfall of the best round so far; see verdict.Verdict.Shortfall
-	improvedAt     time.Duration // when the best round was due
+	leastShortfall float64       // the shortfall of the best early round; see verdict.Verdict.Shortfall
+	improvedAt     time.Duration // when that round was due
 
 	isCutShort bool // an early round has ended the run, because it showed a definite problem
 }
@@ -146,7 +146,9 @@ func (h *host) judgeRound(r *round, isLast bool) {
 	rec := &h.recovery
 	rec.rounds = append(rec.rounds, *r)
 	rec.isCutShort = !isLast && v.IsDefinite()
-	if shortfall := v.Shortfall(); shortfall < rec.leastShortfall {
+
+	// The last round shows no progress of the nodes: it can be better just because seq-kv moves on to newer versions.
+	if shortfall := v.Shortfall(); shortfall < rec.leastShortfall && !isLast {
 		rec.leastShortfall = shortfall
 		rec.improvedAt = r.dueAt
 	}
