@@ -78,7 +78,8 @@ func (r *Result) isShownValueOfInterest() bool {
 		return false
 	}
 	if r.choice == chosenValue {
-		return !r.isShownValueLost()
+		isInCause := r.Cause != nil && strings.HasPrefix(r.Cause.Text, chosenValue)
+		return !isInCause
 	}
 
 	return !r.isWrong() && (r.IsValid || r.misses(maxLatencyFlag))
