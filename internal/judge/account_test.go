@@ -129,8 +129,9 @@ func TestAWrongSumHasItsSize(t *testing.T) {
 	assert.Equal(t, "n1 has counted 3 too much. The first impossible read was at 4.000s: n1 returned 6, "+
 		"when the deltas so far allowed at most 3.\nbefore that, it had received 1 delta; "+
 		`the last came from n0 at 0.100s: {"delta":3,"type":"delta"}`, causeOf(t, counter(2)))
-	assert.Equal(t, "n1 has counted 3 too little. It has returned 0 in every read since 4.000s.\n1 message to it was "+
-		`dropped (1 delta), the last by cut 1 -> 2 from 0s to 1s, from n0 at 0.100s: {"delta":3,"type":"delta"}`,
+	assert.Equal(t, "n1 has counted 3 too little. It has returned 0 in every read since 4.000s.\n"+
+		"1 message was dropped on the way to it (1 delta), the last by cut 1 -> 2 from 0s to 1s, "+
+		`from n0 at 0.100s: {"delta":3,"type":"delta"}`,
 		causeOf(t, counter(1, "cut 1 -> 2 to 1s")))
 }
 
@@ -190,6 +191,17 @@ func TestAWrongFormComesBeforeTheLoss(t *testing.T) {
 	}}).result(t)
 	assert.Equal(t, verdict.Invented, r.Problems[0].Kind)
 	assert.Contains(t, r.Cause.Text, `The first was "1000000"`)
+}
+
+// TestTheChosenValueIsDescribedOnce has a lost value, which is the cause of the failure only if no node is silent.
+func TestTheChosenValueIsDescribedOnce(t *testing.T) {
+	t.Parallel()
+	for _, behaviors := range [][]behavior{nil, with(at("n2", on("read", ignore)))} {
+		r := (&trial{behaviors: behaviors, nodes: 3, change: func(c *Config) { c.Value = new(c.FirstValue) }}).result(t)
+		var out strings.Builder
+		require.NoError(t, r.WriteText(text.Page{Writer: &out}))
+		assert.Equal(t, 1, strings.Count(out.String(), "The chosen value, 1000000"), out.String())
+	}
 }
 
 func TestASilentNodeHasItsLastLines(t *testing.T) {

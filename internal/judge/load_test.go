@@ -194,7 +194,7 @@ func TestExitUnderLoad(t *testing.T) {
 				fmt.Fprintf(out, `{"src":"n0","dest":"c0","body":{"type":"%s_ok","in_reply_to":%s,"echo":%q}}`+"\n",
 					m.Get("body.type"), m.Get("body.msg_id"), m.Get("body.echo"))
 			}
-			time.Sleep(wait)
+			time.Sleep(wait) // on the virtual clock of the trial, so no real time passes
 			return errors.New("timed out")
 		}
 		_, err := (&trial{nodes: 1, change: func(c *Config) {

@@ -42,7 +42,7 @@ func ServiceErrors(h *history.History) string {
 
 // storedKey is a key of a service.
 type storedKey struct {
-	service int16  // as in history.Packet.To
+	service int16  // the negative number by which a packet refers to the service
 	name    string // the JSON text of the key
 }
 

@@ -60,7 +60,8 @@ type Reason struct {
 	At    time.Duration // the time that Text mentions; 0 if there is none
 	Fault string        // the fault that Text mentions, or ""
 
-	// Holder is a peer of the node that has the value, or 0. It is From, if that node qualifies.
+	// Holder is a node that has the value and exchanges messages with Node, or 0 if there is none. If several
+	// nodes do, From is preferred.
 	Holder int
 
 	ack *history.Packet // the acknowledgement that Text quotes, or nil

@@ -129,8 +129,8 @@ func describeStandstill(h *history.History, final *history.Operation, a *Account
 	drops := findPackets(h, func(p *history.Packet) bool { return int(p.To) == final.Node && p.IsDropped() })
 	if len(drops) > 0 {
 		last := drops[len(drops)-1]
-		a.AddDetail("%s to it %s dropped (%s), the last by %s, %s", text.Count(len(drops), "message"),
-			wasOrWere(len(drops)), describeTypes(h, drops), h.DroppedBy(last), quoteArrival(h, last))
+		a.AddDetail("%s dropped on the way to it (%s), the last by %s, %s", text.CountWere(len(drops), "message"),
+			describeTypes(h, drops), h.DroppedBy(last), quoteArrival(h, last))
 	}
 
 	arrivals := findArrivals(h, final.Node, func(p *history.Packet) bool { return p.EndedAt > since.EndedAt })
@@ -138,11 +138,4 @@ func describeStandstill(h *history.History, final *history.Operation, a *Account
 		a.AddDetail("since %s it has received %s; the last came %s", history.Time(since.EndedAt),
 			describeTypes(h, arrivals), quoteArrival(h, arrivals[len(arrivals)-1]))
 	}
-}
-
-func wasOrWere(count int) string {
-	if count == 1 {
-		return "was"
-	}
-	return "were"
 }

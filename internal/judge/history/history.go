@@ -214,5 +214,5 @@ type LastLines struct {
 type Line struct {
 	At   time.Duration // 0 during the setup
 	Peer string        // the name of the receiver or the sender
-	Body string        // as in Packet
+	Body string        // the body with its long fields shortened, safe to print
 }

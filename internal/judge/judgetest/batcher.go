@@ -13,7 +13,7 @@ import (
 // acknowledged. When it starts, it asks its neighbors for their values. It is correct unless a field adds a bug.
 type Batcher struct {
 	Retry    time.Duration // the time between two tries of a batch
-	BacksOff bool          // that time doubles with each try
+	BacksOff bool          // the time between two tries doubles after each try
 
 	// Each of these fields adds a bug.
 	MaxTries       int  // the node gives up on a batch after this many tries; 0 means no limit
