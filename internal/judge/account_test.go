@@ -73,6 +73,10 @@ func TestADuplicateHasItsArrivals(t *testing.T) {
 	assert.Equal(t, "The first duplicated value, 1000000, was given to n0 at 0.000s.\n"+
 		"n1: returned it twice at 4.000s; it had got it in gossip from n0 at 0.100s and 1.100s", causeOf(t, r))
 
+	var saved strings.Builder
+	require.NoError(t, r.WriteTrace(&saved))
+	assert.NotRegexp(t, `"later":[1-9]`, saved.String(), "the trace has the second copy")
+
 	tr := twoNodes(t, keepsAllCopies(1))
 	seed := tr.change
 	tr.change = func(c *Config) {

@@ -37,6 +37,11 @@ func (e *Explainer) Spread(index int) Spread {
 		})
 	}
 
+	hasDuplicate := func(op *history.Operation) bool { return op.Repeated.Has(index) }
+	if read := firstRead(e.h, hasDuplicate); read != nil {
+		s.DuplicatedAt = read.EndedAt
+	}
+
 	e.narrowTimes(&s)
 	slices.SortStableFunc(s.Arrivals, func(a, b Arrival) int { return cmp.Compare(a.At, b.At) })
 	e.countHops(&s)

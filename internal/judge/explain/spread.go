@@ -20,6 +20,8 @@ type Spread struct {
 	Packets []Packet // the packets between two nodes that name the value, ascending by SentAt
 	Acks    []Packet // related acknowledgements that do not name the value, ascending by SentAt; see acksOf
 	Missing []Reason // one reason for each node whose final read lacks the value, ascending by node
+
+	DuplicatedAt time.Duration // when a read first returned the value twice; 0 if none did
 }
 
 // Arrival describes how a node first got the value after its latest start.

@@ -14,7 +14,8 @@ const maxPackets = 100_000
 
 // lastInformative returns the time of the last event that explains which nodes have the value. These events are
 // arrivals, crashes, restarts, the events that the reasons in spread.Missing mention, and the first packet to each node
-// that lacks the value. If a node had the value and did not keep it, the final reads at run.End count too.
+// that lacks the value. If a node had the value and did not keep it, the final reads at run.End count too. So does the
+// first read that has the value twice.
 func lastInformative(spread explain.Spread, run Run) time.Duration {
 	last := spread.At
 	wasReached := map[int]bool{spread.Origin: true}
@@ -44,7 +45,7 @@ func lastInformative(spread explain.Spread, run Run) time.Duration {
 			awaitsPacket[p.To] = false
 		}
 	}
-	return last
+	return max(last, spread.DuplicatedAt)
 }
 
 // importance decides which packets stay in a trace that would have too many.
