@@ -31,6 +31,8 @@ type Comparison struct {
 	byzantine, subscribers []int // the nodes that drawWorkload has chosen
 
 	crashWarmup *time.Duration // the warm-up of the simulated runs with a crash; nil means the default
+
+	hasChance bool // the protocol, the links or a fault make random choices; see dependsOnChance
 }
 
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
@@ -154,7 +156,31 @@ func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Resul
 		return Compared{}, err
 	}
 	irregular, err := c.simulate(ctx, withIrregularLatency(cfg))
+	if err != nil {
+		return Compared{}, err
+	}
+	c.hasChance, err = c.dependsOnChance(ctx, cfg)
 	return newCompared(c, real, simulated, irregular), err
+}
+
+// dependsOnChance reports whether a run has random choices other than its latencies. The protocol or a fault makes
+// such choices if runs with a constant latency differ.
+func (c *Comparison) dependsOnChance(ctx context.Context, cfg sim.Config) (bool, error) {
+	isUncertain := func(probability float64) bool { return probability > 0 && probability < 1 }
+	hasRandomLinks := isUncertain(cfg.Network.Loss) || isUncertain(cfg.Network.Duplicate)
+	if hasRandomLinks || c.Protocol.HasMembership() {
+		return true, nil
+	}
+
+	cfg.Network = link.Settings{Latency: link.Constant(time.Millisecond)}
+	cfg.Compress = false // the compressed size of a random text varies, but changes no decision of a node
+	all, err := c.simulate(ctx, cfg)
+	for _, values := range all {
+		if !areAllEqual(values) {
+			return true, err
+		}
+	}
+	return false, err
 }
 
 // schedulingDelay is the mean time for which a process may wait for a CPU on a busy machine.

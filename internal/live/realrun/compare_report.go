@@ -144,7 +144,7 @@ func (m *comparedMetric) compareWithRange(runs []float64) {
 // it has the same value in all simulated runs, both with the usual and with irregular latencies.
 func (m *comparedMetric) compareExactly(runs []float64) {
 	isInAllRuns := len(runs) == 2*simulatedRuns // with both kinds of latencies
-	if !isInAllRuns || !report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
+	if !isInAllRuns || !areAllEqual(runs) {
 		return
 	}
 
@@ -152,6 +152,10 @@ func (m *comparedMetric) compareExactly(runs []float64) {
 	if report.NearlyEqual(m.Real, runs[0]) {
 		m.Verdict = equal
 	}
+}
+
+func areAllEqual(values []float64) bool {
+	return report.NearlyEqual(slices.Min(values), slices.Max(values))
 }
 
 // canBeDeterministic reports whether a metric may count as deterministic. For some metrics, real processes can differ
@@ -165,8 +169,26 @@ func (c *Comparison) canBeDeterministic(metric string) bool {
 	case c.Protocol.HasMembership():
 		// The graph does not determine the links of a membership, so only the guarantees are deterministic.
 		return metric == "components" || (metric == "coverage" && c.Protocol.Info().Reliable)
+	case c.hasChance:
+		// A rare outcome, such as a node that a rumor misses, can be absent from all simulated runs.
+		return c.isGuaranteed(metric)
 	}
 	return true
+}
+
+// isGuaranteed reports whether a metric has the same value whatever the random choices are.
+func (c *Comparison) isGuaranteed(metric string) bool {
+	info := c.Protocol.Info()
+	isLossless := !c.Links.LosesPackets() && len(c.byzantine) == 0
+	reachesAll := info.Reliable && (isLossless || info.Periodic)
+
+	switch metric {
+	case "accepted":
+		return true
+	case "coverage", "residue":
+		return reachesAll
+	}
+	return false
 }
 
 // Disagreement returns an error if a deterministic metric differs, or if the real nodes did not converge.

@@ -105,6 +105,44 @@ func TestMetricThatRacesWithATimerIsNotFixed(t *testing.T) {
 	assert.Equal(t, outside, report.Metrics[1].Verdict)
 }
 
+// TestRareOutcomeIsNoDifference has a real run that missed a node, which none of the simulated runs does. That is a
+// difference only if no random choice can explain it.
+func TestRareOutcomeIsNoDifference(t *testing.T) {
+	spec := topology.Spec{Kind: "full", N: 8, Seed: 7}
+	graph, err := topology.Generate(spec)
+	require.NoError(t, err)
+
+	for name, test := range map[string]struct {
+		protocol string
+		params   map[string]string
+		loss     float64
+		want     verdict
+	}{
+		"random peers":             {protocol: "rumor", params: map[string]string{"k": "12"}, want: outside},
+		"loss":                     {protocol: "dedup", loss: 0.01, want: outside},
+		"no chance":                {protocol: "dedup", want: different},
+		"a promise despite chance": {protocol: "antientropy", loss: 0.01, want: different},
+	} {
+		t.Run(name, func(t *testing.T) {
+			rule, err := catalog.NewProtocol(test.protocol, test.params)
+			require.NoError(t, err)
+			c := &Comparison{Graph: graph}
+			c.Topology, c.Protocol = spec, rule
+			c.Links = link.Settings{Latency: link.Exponential(time.Millisecond), Loss: test.loss}
+			cfg := sim.Config{Graph: graph, Protocol: rule, Network: c.Links, Messages: []sim.Message{{Origin: 1}}}
+
+			var real sim.Result
+			real.Set("coverage", 7.0/8)
+			report, err := c.compare(t.Context(), cfg, real)
+			require.NoError(t, err)
+
+			require.Len(t, report.Metrics, 1)
+			assert.Equal(t, 1.0, *report.Metrics[0].Simulated)
+			assert.Equal(t, test.want, report.Metrics[0].Verdict)
+		})
+	}
+}
+
 // TestVerdicts compares real metrics with 100 simulated runs. What all runs share must be equal.
 func TestVerdicts(t *testing.T) {
 	varied, shared := make([]float64, 100), make([]float64, 100)
