@@ -32,7 +32,7 @@ type Comparison struct {
 
 	crashWarmup *time.Duration // the warm-up of the simulated runs with a crash; nil means the default
 
-	hasChance bool // the protocol, the links or a fault make random choices; see dependsOnChance
+	hasChance bool // a run has random choices other than its latencies; see dependsOnChance
 }
 
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
@@ -163,8 +163,8 @@ func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Resul
 	return newCompared(c, real, simulated, irregular), err
 }
 
-// dependsOnChance reports whether a run has random choices other than its latencies. The protocol or a fault makes
-// such choices if runs with a constant latency differ.
+// dependsOnChance reports whether a run has random choices other than its latencies. A membership chooses its links at
+// random. The protocol or a fault makes random choices if runs with a constant latency differ.
 func (c *Comparison) dependsOnChance(ctx context.Context, cfg sim.Config) (bool, error) {
 	isUncertain := func(probability float64) bool { return probability > 0 && probability < 1 }
 	hasRandomLinks := isUncertain(cfg.Network.Loss) || isUncertain(cfg.Network.Duplicate)
@@ -175,12 +175,16 @@ func (c *Comparison) dependsOnChance(ctx context.Context, cfg sim.Config) (bool,
 	cfg.Network = link.Settings{Latency: link.Constant(time.Millisecond)}
 	cfg.Compress = false // the compressed size of a random text varies, but changes no decision of a node
 	all, err := c.simulate(ctx, cfg)
+	if err != nil {
+		return false, err
+	}
+
 	for _, values := range all {
 		if !areAllEqual(values) {
-			return true, err
+			return true, nil
 		}
 	}
-	return false, err
+	return false, nil
 }
 
 // schedulingDelay is the mean time for which a process may wait for a CPU on a busy machine.

@@ -166,9 +166,6 @@ func (c *Comparison) canBeDeterministic(metric string) bool {
 		return false // the size of a frame depends on the digits of the times in it
 	case c.Protocol.Info().Learns():
 		return false // real nodes are asked at an arbitrary moment of a cycle
-	case c.Protocol.HasMembership():
-		// The graph does not determine the links of a membership, so only the guarantees are deterministic.
-		return metric == "components" || (metric == "coverage" && c.Protocol.Info().Reliable)
 	case c.hasChance:
 		// A rare outcome, such as a node that a rumor misses, can be absent from all simulated runs.
 		return c.isGuaranteed(metric)
@@ -178,15 +175,12 @@ func (c *Comparison) canBeDeterministic(metric string) bool {
 
 // isGuaranteed reports whether a metric has the same value whatever the random choices are.
 func (c *Comparison) isGuaranteed(metric string) bool {
-	info := c.Protocol.Info()
-	isLossless := !c.Links.LosesPackets() && len(c.byzantine) == 0
-	reachesAll := info.Reliable && (isLossless || info.Periodic)
-
 	switch metric {
-	case "accepted":
+	case "accepted", "components":
 		return true
 	case "coverage", "residue":
-		return reachesAll
+		isLossless := !c.Links.LosesPackets() && len(c.byzantine) == 0
+		return guaranteesCoverage(c.Protocol, isLossless)
 	}
 	return false
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
 	"gossip/internal/real/client"
@@ -66,13 +67,12 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	}
 
 	isLossless := !p.Network.LosesPackets() && len(p.Faults) == 0
-	_, hasInterval := p.Protocol.Interval() // the protocol has cycles or heartbeats
-	isGuaranteed := p.Protocol.Info().Reliable && (isLossless || hasInterval)
 	awaited := 0 // the number of messages that every node must have
-	if isGuaranteed {
+	if guaranteesCoverage(p.Protocol, isLossless) {
 		awaited = messages
 	}
 
+	_, hasInterval := p.Protocol.Interval() // the protocol has cycles or heartbeats
 	var last wire.Traffic
 	quietSince := time.Now()
 	return p.poll(ctx, func() (bool, error) {
@@ -210,4 +210,11 @@ func (p *processes) quietTime() time.Duration {
 	maxInterval := p.Protocol.MaxInterval()
 	margin := maxInterval / 5
 	return quiet + maxInterval + margin
+}
+
+// guaranteesCoverage reports whether every message must reach every connected node. isLossless says that neither the
+// links nor a fault lose packets.
+func guaranteesCoverage(protocol *gossip.Protocol, isLossless bool) bool {
+	_, hasInterval := protocol.Interval() // the protocol has cycles or heartbeats, which repair losses
+	return protocol.Info().Reliable && (isLossless || hasInterval)
 }
