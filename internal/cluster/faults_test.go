@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"net"
 	"slices"
 	"testing"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/test/testenv"
 )
 
 // run runs faults, and returns what was made, as a user reads it.
@@ -281,14 +281,14 @@ func TestHealWithoutAPort(t *testing.T) {
 	network := lab.start(t, 4)
 	mustRun(t, network, "crash 2,3")
 	addr := nodeOf(t, network, 3).Addr
-	becomesFree(t, addr)
-	taken, err := net.Listen("tcp", addr)
-	require.NoError(t, err)
-	_, err = network.Heal(ctx)
+	taken := testenv.Listen(t, addr)
+	_, err := network.Heal(ctx)
 	require.ErrorIs(t, err, problem.Busy)
 	assert.Equal(t, "run gossip heal again when the port is free", problem.HintOf(err))
 	assert.Len(t, lab.processes(), 2)
 	require.NoError(t, taken.Close())
+	testenv.BecomesFree(t, addr)
+	testenv.BecomesFree(t, nodeOf(t, network, 2).Addr) // the refused heal had bound this port
 	assert.Equal(t, []string{"crash: crash 2,3"}, inForce(t, network))
 	_, err = network.Heal(ctx)
 	require.NoError(t, err)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -217,22 +216,6 @@ func sampleRecord() *record.Network {
 			{ID: 1, Addr: "127.0.0.1:7001", PID: 100, StartTime: 12345, Group: record.NoGroup},
 			{ID: 4, Addr: "127.0.0.1:7004", PID: 101, StartTime: 12346, Group: 2}},
 	}
-}
-
-// becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
-// use the port for a while.
-func becomesFree(t *testing.T, addr string) {
-	t.Helper()
-	eventually(t, addr+" can be bound", func() bool { return free(addr) })
-}
-
-// free reports whether the address can be bound.
-func free(addr string) bool {
-	l, err := net.Listen("tcp", addr)
-	if err == nil {
-		l.Close()
-	}
-	return err == nil
 }
 
 // dir returns the directory of the lab's network.

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
@@ -28,7 +29,7 @@ func TestRemoveNode(t *testing.T) {
 	assert.Equal(t, [][2]int{{1, 5}, {3, 4}, {4, 5}}, edges(t, network))
 	assert.Equal(t, map[int]NodeStatus{1: NodeRunning, 3: NodeRunning, 4: NodeRunning, 5: NodeRunning},
 		health(t, network))
-	becomesFree(t, removed.Addr)
+	testenv.BecomesFree(t, removed.Addr)
 	assert.NoFileExists(t, network.LogPath(2))
 
 	report, err = network.RemoveNode(ctx, 4, RemoveOptions{})

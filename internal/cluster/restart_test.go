@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"net"
 	"os"
 	"testing"
 
@@ -12,6 +11,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
@@ -178,9 +178,7 @@ func TestRestartNodeRefused(t *testing.T) {
 
 	node := nodeOf(t, network, 2)
 	send(t, node, unix.SIGKILL)
-	becomesFree(t, node.Addr)
-	taken, err := net.Listen("tcp", node.Addr)
-	require.NoError(t, err)
+	taken := testenv.Listen(t, node.Addr)
 	before := network.Record()
 	_, err = network.RestartNode(ctx, 2)
 	require.ErrorIs(t, err, problem.Busy)
@@ -188,6 +186,7 @@ func TestRestartNodeRefused(t *testing.T) {
 	assert.ErrorContains(t, err, "is in use")
 	assert.Equal(t, before, network.Record())
 	require.NoError(t, taken.Close())
+	testenv.BecomesFree(t, node.Addr)
 
 	report, err := network.RestartNode(ctx, 2)
 	require.NoError(t, err, "it can be restarted later")

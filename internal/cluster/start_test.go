@@ -57,7 +57,7 @@ func TestStartAndStop(t *testing.T) {
 	require.NoError(t, opened.Stop(ctx))
 	assert.Empty(t, lab.processes())
 	for _, node := range network.Record().Nodes {
-		becomesFree(t, node.Addr)
+		testenv.BecomesFree(t, node.Addr)
 		assert.FileExists(t, network.LogPath(node.ID), "logs stay readable")
 	}
 	_, err = lab.Open(lab.name)

@@ -3,13 +3,13 @@ package host
 import (
 	"net"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/base/wait"
 	"gossip/internal/test/testenv"
 )
 
@@ -24,14 +24,14 @@ func TestFreeBlock(t *testing.T) {
 	for i, id := range ids {
 		assert.Equal(t, &net.TCPAddr{IP: net.IP{127, 0, 0, 1}, Port: origin + id},
 			mustResolve(t, bound[i].addr))
-		assert.False(t, free(bound[i].addr))
+		assert.ErrorIs(t, testenv.TryBind(bound[i].addr), syscall.EADDRINUSE)
 		conn, err := new(net.Dialer).DialContext(testenv.Patience(t), "tcp", bound[i].addr)
 		require.NoError(t, err, "a bound port takes connections before its node runs")
 		conn.Close()
 	}
 	bound.close()
 	for _, p := range bound {
-		becomesFree(t, p.addr)
+		testenv.BecomesFree(t, p.addr)
 	}
 }
 
@@ -52,8 +52,8 @@ func TestBlockIsAllOrNothing(t *testing.T) {
 	bound[1].file.Close()
 	_, _, err = bindPorts(t.Context(), "127.0.0.1", origin, []int{1, 2, 3}, false)
 	require.ErrorIs(t, err, problem.Busy)
-	becomesFree(t, bound[0].addr)
-	becomesFree(t, bound[1].addr)
+	testenv.BecomesFree(t, bound[0].addr)
+	testenv.BecomesFree(t, bound[1].addr)
 }
 
 func TestFreeRange(t *testing.T) {
@@ -94,20 +94,4 @@ func TestPortsOnAnyIPv4(t *testing.T) {
 	require.NoError(t, err)
 	defer bound.close()
 	assert.True(t, strings.HasPrefix(bound[0].addr, "0.0.0.0:"), bound[0].addr)
-}
-
-// becomesFree waits until the address can be bound. Tests of another package run at the same time, and may
-// use the port for a while.
-func becomesFree(t *testing.T, addr string) {
-	t.Helper()
-	require.NoError(t, wait.Until(testenv.Patience(t), func() bool { return free(addr) }), addr+" can be bound")
-}
-
-// free reports whether the address can be bound.
-func free(addr string) bool {
-	l, err := net.Listen("tcp", addr)
-	if err == nil {
-		l.Close()
-	}
-	return err == nil
 }

@@ -45,11 +45,7 @@ func newTestSlice(t *testing.T) *testSlice {
 // start runs the slice until stop is called or the test ends. After a stop it listens on its old port.
 func (s *testSlice) start(t *testing.T) {
 	t.Helper()
-	var listener net.Listener
-	testenv.Until(t, func() (err error) { // another test may have the port for a moment
-		listener, err = net.Listen("tcp", s.addr)
-		return err
-	})
+	listener := testenv.Listen(t, s.addr)
 	s.addr = listener.Addr().String()
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +14,7 @@ import (
 
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // write makes a write like "set color green", and returns its holders.
@@ -43,9 +43,7 @@ func (nw *network) restart(id int, between func(*Config)) {
 	nw.t.Helper()
 	cfg := nw.nodes[id].node.cfg
 	nw.nodes[id].end(nw.t)
-	var err error
-	cfg.Listener, err = net.Listen("tcp", cfg.Addr)
-	require.NoError(nw.t, err)
+	cfg.Listener = testenv.Listen(nw.t, cfg.Addr)
 	between(&cfg)
 	nw.run(cfg)
 	nw.linked()

@@ -65,6 +65,7 @@ func startNomadAgent(l *lab) *nomadAgent {
 		require.NoError(l, err)
 		ports[i] = free.Addr().(*net.TCPAddr).Port
 		require.NoError(l, free.Close())
+		testenv.BecomesFree(l, free.Addr().String())
 	}
 	config := filepath.Join(l.dir, "agent.json")
 	settings := fmt.Appendf(nil, agentConfig, ports[0], ports[1], ports[2], l.dir)

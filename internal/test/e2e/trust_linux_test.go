@@ -103,8 +103,7 @@ func (l *lab) strangerTakesAPort() {
 	l.needRoot()
 	l.start("line -n 2")
 	l.kill(2)
-	listener, err := net.Listen("tcp", l.node(2).Addr)
-	require.NoError(l, err)
+	listener := testenv.Listen(l, l.node(2).Addr)
 	defer listener.Close()
 	require.NoError(l, listener.(*net.TCPListener).SetDeadline(time.Now().Add(time.Minute)))
 	runtime.LockOSThread() // a socket belongs to the file system user of the thread that accepts it
