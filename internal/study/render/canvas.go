@@ -13,10 +13,13 @@ const (
 	maxCanvasWidth = 1600
 
 	// The radius of a node is the least of the three bounds below. The mean spacing is the side of one square if the
-	// canvas is divided into as many squares as there are nodes.
+	// canvas is divided into as many squares as there are nodes. A hub takes several squares.
 	maxRadius    = 19.0
 	nodeShare    = 0.36 // a fraction of the smallest distance between two nodes; it keeps circles apart
 	spacingShare = 0.17 // a fraction of the mean spacing; it keeps edges visible
+
+	// minRadius overrides these bounds. It keeps the nodes of a very large graph visible, even if some then overlap.
+	minRadius = 1.0
 
 	// maxAspect and minAspect bound the ratio of the picture's height to its width.
 	maxAspect, minAspect = 1.05, 0.16
@@ -68,36 +71,18 @@ func (s *scene) fit(points []point) []point {
 }
 
 // baseRadius returns the radius of a node before growHubs.
-func (s *scene) baseRadius(points []point) float64 {
-	area := s.width * s.height
-	spacing := math.Sqrt(area / float64(len(points)))
+func (s *scene) baseRadius(g *topology.Graph, points []point) float64 {
+	squares := 0.0
+	for _, factor := range growthFactors(g) {
+		squares += factor * factor
+	}
+	spacing := math.Sqrt(s.width * s.height / squares)
+
+	radius := min(maxRadius, nodeShare*minDistance(points), spacingShare*spacing)
 	if s.named {
-		return min(namedRadius, nodeShare*minDistance(points), spacingShare*spacing)
+		radius = min(radius, namedRadius)
 	}
-	return min(maxRadius, nodeShare*minDistance(points), spacingShare*spacing)
-}
-
-// growHubs gives each node an area that grows with its degree, within bounds and as far as nearby nodes
-// leave room.
-func (s *scene) growHubs(g *topology.Graph, points []point) {
-	const (
-		minFactor, maxFactor = 0.85, 1.9 // the bounds of the radius, relative to the base radius
-		maxShare             = 0.46      // the largest radius, relative to the distance to another node
-	)
-
-	meanDegree := 2 * float64(g.EdgeCount()) / float64(g.Len())
-	base := s.nodes[0].radius
-	grid := newPointGrid(points, 5*base) // 5 exceeds maxFactor/maxShare, so no node farther away limits a radius
-	for i := range s.nodes {
-		n := &s.nodes[i]
-		factor := math.Sqrt(float64(g.Degree(i)) / max(meanDegree, 1))
-		n.radius = base * min(maxFactor, max(minFactor, factor))
-		grid.near(n.at, func(j int) {
-			if j != i {
-				n.radius = min(n.radius, maxShare*n.at.distance(points[j]))
-			}
-		})
-	}
+	return max(minRadius, radius)
 }
 
 // styleEdges makes the edges thinner and paler the denser they are. Thin lines stay apart where there is room, and

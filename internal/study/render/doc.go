@@ -9,6 +9,9 @@
 //	chart  -> figure   the same for curves: scales first, then grid, bands, lines, markers and a legend
 //	figure -> bytes    one writer for each format: svg.go, png.go, pdf.go
 //
+// A forest is drawn without crossings, whatever its kind (layouts.go). The degrees alone decide which nodes are drawn
+// larger (hubs.go).
+//
 // The SVG of a network is written from the scene itself, because it also says which nodes an edge joins.
 //
 // PNG and PDF contain their own font, Liberation Sans. A character that the font lacks shows as an empty box, with a

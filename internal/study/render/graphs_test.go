@@ -116,6 +116,14 @@ func hubs(t testing.TB, n int, seed uint64) *topology.Graph {
 	})
 }
 
+// powerLaw generates the topology powerlaw, in which each new node adds the given number of edges.
+func powerLaw(t testing.TB, n, edges int, seed uint64) *topology.Graph {
+	values := map[string]float64{"edges": float64(edges)}
+	g, err := topology.Generate(topology.Spec{Kind: topology.PowerLaw, N: n, Values: values, Seed: seed})
+	require.NoError(t, err)
+	return g
+}
+
 // turan builds a Turán graph and its partitions.
 func turan(t testing.TB, n, partitions int) (*topology.Graph, []int) {
 	groups := make([]int, n)

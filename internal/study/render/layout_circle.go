@@ -68,6 +68,24 @@ func isStar(in input) bool {
 	return g.Degree(hub) == g.Len()-1
 }
 
+// keepsStarShape reports whether a graph that began as a star is still best drawn as one. A forest is, unless it has an
+// edge between two inner nodes.
+func keepsStarShape(in input) bool {
+	if !isForest(in) {
+		return true
+	}
+
+	g := in.graph
+	for i := range g.Len() {
+		for j := range g.Neighbors(i).All() {
+			if g.Degree(i) > 1 && g.Degree(j) > 1 {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // placeStar puts the hub in the middle, and the other nodes on a circle around it, in the order of their IDs.
 func placeStar(in input) []point {
 	others := byDegree(in.graph)[1:]

@@ -1,8 +1,10 @@
 package render
 
 import (
+	"cmp"
 	"math"
 	"math/rand/v2"
+	"slices"
 )
 
 // placeForce draws any connected graph so that distances in the picture are similar to distances in hops,
@@ -22,7 +24,7 @@ func placeForce(in input) []point {
 
 	minimizeStress(points, stressTerms(in.graph, rng), rng)
 	alignToX(points)
-	separate(points, meanEdge(in, points))
+	separate(points, clearances(in.graph), meanEdge(in, points))
 	return points
 }
 
@@ -75,15 +77,16 @@ const (
 	// separation is the least distance that separate leaves between two points, as a fraction of the mean spacing or of
 	// the edge length, whichever is less. To get the mean spacing, divide the area into one square per node, and take
 	// the side of a square.
-	separation = 0.55
+	separation = 0.7
 
 	// separateRounds bounds the loop in separate, which normally ends much earlier.
 	separateRounds = 100
 )
 
 // separate pushes points apart that are too close to draw two circles, because the stress model may put two leaves
-// of one hub in the same place. Then it scales all points so that the closest two are one unit apart.
-func separate(points []point, edgeLength float64) {
+// of one hub in the same place. Points with a larger clearance get more room. Then it scales all points so that the
+// closest two are one unit apart.
+func separate(points []point, clearance []float64, edgeLength float64) {
 	low, high := bounds(points)
 	size := high.minus(low)
 
@@ -97,8 +100,9 @@ func separate(points []point, edgeLength float64) {
 		want = 1 // all points are equal
 	}
 
+	widenCore(points, clearance, want)
 	for range separateRounds {
-		if !pushApart(points, want) {
+		if !pushApart(points, clearance, want) {
 			break
 		}
 	}
@@ -109,15 +113,40 @@ func separate(points []point, edgeLength float64) {
 	}
 }
 
-// pushApart moves every two points that are closer than want to that distance, one pair after the other. It
-// reports whether there was such a pair.
-func pushApart(points []point, want float64) (moved bool) {
-	grid := newPointGrid(points, want)
+// widenCore moves points away from the origin until no circle around the origin is overcrowded. The stress model packs
+// the core of a large graph with hubs so densely that pushApart alone would need thousands of rounds. unit is the
+// length of a clearance of 1.
+func widenCore(points []point, clearance []float64, unit float64) {
+	const maxDensity = 0.55 // the fraction of a circle that the clearances of its points may cover
+
+	distance := mapped(points, point.length)
+	order := make([]int, len(points))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(distance[a], distance[b]) })
+
+	covered := 0.0 // the sum of the squared clearances of the points nearer to the origin
+	for _, i := range order {
+		minRadius := unit * math.Sqrt(covered/maxDensity)
+		if 0 < distance[i] && distance[i] < minRadius {
+			points[i] = points[i].times(minRadius / distance[i])
+		}
+		covered += clearance[i] * clearance[i]
+	}
+}
+
+// pushApart moves every two points that are closer than the sum of their clearances to that distance, one pair after
+// the other. unit is the length of a clearance of 1. It reports whether there was such a pair.
+func pushApart(points []point, clearance []float64, unit float64) (moved bool) {
+	grid := newPointGrid(points, 2*slices.Max(clearance)*unit)
 	for i := range points {
 		grid.near(points[i], func(j int) {
 			if j <= i {
 				return
 			}
+
+			want := unit * (clearance[i] + clearance[j])
 			apart := points[i].minus(points[j])
 			length := apart.length()
 			if length >= want*0.999 { // a pair that was just moved must not count again because of rounding

@@ -3,6 +3,7 @@ package render
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -145,7 +146,7 @@ func TestForceKeepsNodesApart(t *testing.T) {
 
 func TestSeparatePartsWhatCoincides(t *testing.T) {
 	points := make([]point, 50)
-	separate(points, 0)
+	separate(points, slices.Repeat([]float64{0.5}, 50), 0)
 	assert.InDelta(t, 1, minDistance(points), 1e-9)
 }
 

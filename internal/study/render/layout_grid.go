@@ -91,8 +91,7 @@ func arePaths(in input) bool {
 			return false
 		}
 	}
-	hasNoCycle := g.EdgeCount() == g.Len()-len(components(g)) // a tree has one edge fewer than nodes
-	return hasNoCycle
+	return isForest(in)
 }
 
 // placeLine places a path, beginning at the end with the lower index.

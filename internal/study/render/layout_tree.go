@@ -11,19 +11,26 @@ import (
 // drawn in circles around its root, where the outer layers have more room.
 const maxLayeredLeaves = 32
 
-// areTrees reports whether every component is a tree, and none is so deep and narrow that the picture would
-// be a thin line.
-func areTrees(in input) bool {
+// isForest reports whether every component is a tree.
+func isForest(in input) bool {
 	g := in.graph
-	parts := components(g)
-	hasCycle := g.EdgeCount() != g.Len()-len(parts) // a tree has one edge fewer than nodes
-	if hasCycle {
+	if g.EdgeCount() >= g.Len() {
+		return false
+	}
+	return g.EdgeCount() == g.Len()-len(components(g)) // a tree has one edge fewer than nodes
+}
+
+// areWideTrees reports whether every component is a tree, and none is so deep and narrow that its layers would form a
+// thin line.
+func areWideTrees(in input) bool {
+	if !isForest(in) {
 		return false
 	}
 
+	g := in.graph
 	hops := make([]int32, g.Len())
 	var queue []int32
-	for _, part := range parts {
+	for _, part := range components(g) {
 		queue = distances(g, part[0], hops, queue)
 		farthest := queue[len(queue)-1]
 		depth := int(hops[farthest])
@@ -45,81 +52,102 @@ func areTrees(in input) bool {
 // placeTree draws a tree with its lowest ID as the root. The leaves are evenly spaced, and each inner node is above
 // the middle of its children.
 func placeTree(in input) []point {
-	across, depth, leaves := measureTree(in.graph)
-	points := make([]point, len(across))
-	if leaves > maxLayeredLeaves { // the layers become circles around the root
-		for i := range points {
-			angle := 2*math.Pi*across[i]/float64(leaves) - math.Pi/2
-			points[i] = polar(float64(depth[i]), angle)
-		}
-		return points
+	t := hang(in.graph, 0)
+	leaves := t.leaves[0]
+	if leaves > maxLayeredLeaves {
+		return placeRadially(t)
 	}
 
-	maxDepth := max(1, slices.Max(depth))
-	wantedHeight := 0.7 * float64(leaves) // 70 % of the picture's width
-	layerHeight := min(2, max(1, wantedHeight/float64(maxDepth)))
+	across := t.across()
+	down := layerPositions(t, across)
+	points := make([]point, in.graph.Len())
 	for i := range points {
-		points[i] = point{across[i], layerHeight * float64(depth[i])}
+		points[i] = point{across[i], down[t.depth[i]]}
 	}
 	return points
 }
 
-// measureTree returns the position of each node, and the number of leaves. across is counted in leaves from the left,
-// and depth in hops from the root.
-func measureTree(g *topology.Graph) (across []float64, depth []int, leaves int) {
-	order, parent, depth := traverseTree(g)
+// layerPositions returns the vertical position of the layer for each depth. across is the result of t.across.
+func layerPositions(t rootedTree, across []float64) []float64 {
+	const minSlope = 0.7 // a flatter edge would touch the nodes beside its lower end
 
-	// Number the leaves from left to right.
-	across = make([]float64, g.Len())
-	for _, i := range order {
-		children := g.Degree(i)
-		if parent[i] >= 0 {
-			children--
-		}
-		if children == 0 {
-			across[i] = float64(leaves)
-			leaves++
-		}
+	maxDepth := max(1, slices.Max(t.depth))
+	wantedHeight := 0.7 * float64(t.leaves[t.order[0]]) // 70 % of the picture's width
+	usualGap := max(1, wantedHeight/float64(maxDepth))
+
+	gapAbove := slices.Repeat([]float64{usualGap}, maxDepth+1)
+	for _, i := range t.order[1:] {
+		width := math.Abs(across[i] - across[t.parent[i]])
+		gapAbove[t.depth[i]] = max(gapAbove[t.depth[i]], minSlope*width)
 	}
 
-	// From the leaves upward, center each node between its leftmost and its rightmost child.
-	leftmost, rightmost := make([]float64, g.Len()), make([]float64, g.Len())
-	for i := range leftmost {
-		leftmost[i], rightmost[i] = math.Inf(1), math.Inf(-1)
+	down := make([]float64, maxDepth+1)
+	for depth := 1; depth <= maxDepth; depth++ {
+		down[depth] = down[depth-1] + gapAbove[depth]
 	}
-	for _, i := range slices.Backward(order) {
-		hasChildren := leftmost[i] <= rightmost[i]
-		if hasChildren {
-			across[i] = (leftmost[i] + rightmost[i]) / 2
-		}
-		if p := parent[i]; p >= 0 {
-			leftmost[p] = min(leftmost[p], across[i])
-			rightmost[p] = max(rightmost[p], across[i])
-		}
-	}
-	return across, depth, leaves
+	return down
 }
 
-// traverseTree returns the nodes in depth-first order from node 0, with siblings in the order of their IDs. It also
-// returns the depth and the parent of each node; the parent of the root is -1. It does not recurse, because a tree may
-// be as deep as it has nodes.
-func traverseTree(g *topology.Graph) (order, parent, depth []int) {
-	parent, depth = make([]int, g.Len()), make([]int, g.Len())
-	parent[0] = -1
+// A rootedTree is a tree as seen from one of its nodes. All slices but order are by node index.
+type rootedTree struct {
+	order  []int // the nodes in depth-first order, with siblings in the order of their IDs
+	parent []int // -1 for the root
+	depth  []int // the hops from the root
+	leaves []int // the number of leaves in the node's subtree; 1 for a leaf
+}
 
-	for stack := []int{0}; len(stack) > 0; {
+// hang returns a tree as seen from the given root. It does not recurse, because a tree may be as deep as it has nodes.
+func hang(g *topology.Graph, root int) rootedTree {
+	n := g.Len()
+	t := rootedTree{parent: make([]int, n), depth: make([]int, n), leaves: make([]int, n)}
+	t.parent[root] = -1
+
+	for stack := []int{root}; len(stack) > 0; {
 		i := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
-		order = append(order, i)
+		t.order = append(t.order, i)
 
 		neighbors := g.Neighbors(i)
 		for k := neighbors.Len() - 1; k >= 0; k-- { // backward, so that the lowest child is popped first
-			if j := neighbors.At(k); j != parent[i] {
-				parent[j] = i
-				depth[j] = depth[i] + 1
+			if j := neighbors.At(k); j != t.parent[i] {
+				t.parent[j] = i
+				t.depth[j] = t.depth[i] + 1
 				stack = append(stack, j)
 			}
 		}
 	}
-	return order, parent, depth
+
+	for _, i := range slices.Backward(t.order) {
+		t.leaves[i] = max(1, t.leaves[i])
+		if i != root {
+			t.leaves[t.parent[i]] += t.leaves[i]
+		}
+	}
+	return t
+}
+
+// across returns the horizontal position of each node, counted in leaves from the left.
+func (t rootedTree) across() []float64 {
+	n := len(t.order)
+	across := make([]float64, n)
+	leftmost := slices.Repeat([]float64{math.Inf(1)}, n)   // the position of the node's first child
+	rightmost := slices.Repeat([]float64{math.Inf(-1)}, n) // the position of the node's last child
+
+	// In this order, the leaves come from right to left, and children come before their parent.
+	nextLeaf := t.leaves[t.order[0]] - 1
+	for _, i := range slices.Backward(t.order) {
+		hasChildren := leftmost[i] <= rightmost[i]
+		if hasChildren {
+			across[i] = (leftmost[i] + rightmost[i]) / 2
+		} else {
+			across[i] = float64(nextLeaf)
+			nextLeaf--
+		}
+
+		if p := t.parent[i]; p >= 0 {
+			leftmost[p] = min(leftmost[p], across[i])
+			rightmost[p] = max(rightmost[p], across[i])
+		}
+	}
+	return across
 }

@@ -23,7 +23,7 @@ type layout struct {
 	// input gives the same points.
 	place func(in input) []point
 
-	growsHubs bool // a node's area grows with its degree
+	isForTrees bool // no edges cross in any forest that the layout fits
 }
 
 // input is what a layout can use. If byComponent has split the graph, the layout gets one component, and Seed is the
@@ -33,18 +33,21 @@ type input struct {
 	Options
 }
 
-// layouts returns the table of all layouts. choose takes the first row that names the kind and fits. If
-// there is none, it takes the first row that recognizes the graph, or else the last row.
+// layouts returns the table of all layouts. choose takes the first row that names the kind and suits the
+// graph. If there is none, it takes the first row that recognizes the graph, or else the last row.
 func layouts() []layout {
 	return []layout{
 		{name: "circle", kinds: []string{"circular", "full"}, recognizes: isCircle, place: placeCircle},
 		{name: "circle", kinds: []string{"smallworld"}, fits: isSmall, place: placeCircle},
-		{name: "shells", kinds: []string{"powerlaw"}, place: placeShells, growsHubs: true},
-		{name: "columns", kinds: []string{"turan"}, fits: hasColumns, place: placeColumns},
+		{name: "partitions", kinds: []string{"turan"}, fits: hasPartitions, place: placePartitions},
 		{name: "grid", kinds: []string{"grid", "torus", "imp2d"}, fits: isLattice, place: placeGrid},
 		{name: "line", kinds: []string{"line"}, fits: arePaths, recognizes: arePaths, place: byComponent(placeLine)},
-		{name: "star", kinds: []string{"star"}, recognizes: isStar, place: byComponent(placeStar)},
-		{name: "tree", kinds: []string{"tree"}, fits: areTrees, recognizes: areTrees, place: byComponent(placeTree)},
+		{
+			name: "star", kinds: []string{"star"}, fits: keepsStarShape, recognizes: isStar,
+			place: byComponent(placeStar), isForTrees: true,
+		},
+		{name: "tree", kinds: []string{"tree"}, fits: areWideTrees, place: byComponent(placeTree), isForTrees: true},
+		{name: "branches", recognizes: isForest, place: byComponent(placeBranches)},
 		{name: "force", place: byComponent(placeForce)},
 	}
 }
@@ -52,7 +55,7 @@ func layouts() []layout {
 func choose(in input) layout {
 	table := layouts()
 	for _, l := range table {
-		if slices.Contains(l.kinds, in.Kind) && (l.fits == nil || l.fits(in)) {
+		if slices.Contains(l.kinds, in.Kind) && l.suits(in) {
 			return l
 		}
 	}
@@ -62,6 +65,28 @@ func choose(in input) layout {
 		}
 	}
 	return table[len(table)-1]
+}
+
+// suits reports whether the layout can draw a graph of one of its kinds. In a forest, no edges may cross.
+func (l layout) suits(in input) bool {
+	if l.fits != nil && !l.fits(in) {
+		return false
+	}
+	return l.isForTrees || !isForest(in) || joinsOnlyNearest(in.graph, l.place(in))
+}
+
+// joinsOnlyNearest reports whether no edge is longer than the smallest distance between two nodes, as in a grid or a
+// ring that has lost nodes. Such edges cannot cross.
+func joinsOnlyNearest(g *topology.Graph, points []point) bool {
+	maxLength := 1.001 * minDistance(points) // allows for rounding errors
+	for i, p := range points {
+		for j := range g.Neighbors(i).All() {
+			if p.distance(points[j]) > maxLength {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // packGap is the space between two components. In the unit of the layouts, neighbors are about 1 apart.

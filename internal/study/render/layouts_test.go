@@ -36,11 +36,11 @@ func drawings(t testing.TB) []drawing {
 		{"random that is complete", "circle", complete(t, 4), Options{Kind: "random"}},
 		{"small world 20", "circle", regular(t, 20, 1), Options{Kind: "smallworld"}},
 		{"small world 100", "force", regular(t, 100, 1), Options{Kind: "smallworld"}},
-		{"power law 16", "shells", hubs(t, 16, 1), Options{Kind: "powerlaw"}},
-		{"power law 100", "shells", hubs(t, 100, 1), Options{Kind: "powerlaw"}},
-		{"power law 1000", "shells", hubs(t, 1000, 1), Options{Kind: "powerlaw"}},
-		{"turan 16", "columns", partite, Options{Kind: "turan", Groups: groups}},
-		{"turan with more columns than rows", "columns", many, Options{Kind: "turan", Groups: manyGroups}},
+		{"power law 16", "force", hubs(t, 16, 1), Options{Kind: "powerlaw"}},
+		{"power law 100", "force", hubs(t, 100, 1), Options{Kind: "powerlaw"}},
+		{"power law 1000", "force", hubs(t, 1000, 1), Options{Kind: "powerlaw"}},
+		{"turan 16", "partitions", partite, Options{Kind: "turan", Groups: groups}},
+		{"turan with many partitions", "partitions", many, Options{Kind: "turan", Groups: manyGroups}},
 		{"turan of single nodes", "circle", singles, Options{Kind: "turan", Groups: singlesGroups}},
 		{"grid 100", "grid", gridOf(t, 10, false), Options{Kind: "grid"}},
 		{"torus 100", "grid", gridOf(t, 10, true), Options{Kind: "torus"}},
@@ -51,7 +51,9 @@ func drawings(t testing.TB) []drawing {
 		{"star 16", "star", starOf(t, 16), Options{Kind: "star"}},
 		{"star without its hub", "star", without(t, starOf(t, 16), 1), Options{Kind: "star"}},
 		{"tree 31", "tree", treeOf(t, 31, 2), Options{Kind: "tree"}},
-		{"tree 1000", "tree", treeOf(t, 1000, 3), Options{Kind: "file"}},
+		{"tree 1000", "tree", treeOf(t, 1000, 3), Options{Kind: "tree"}},
+		{"tree from a file", "branches", treeOf(t, 100, 3), Options{Kind: "file"}},
+		{"power law that is a tree", "branches", powerLaw(t, 60, 1, 1), Options{Kind: "powerlaw"}},
 		{"tree cut", "tree", without(t, treeOf(t, 31, 2), 2, 6), Options{Kind: "tree"}},
 		{"random 16", "force", regular(t, 16, 7), Options{Kind: "random", Seed: 7, Title: "random"}},
 		{"random 100", "force", regular(t, 100, 7), Options{Kind: "random", Seed: 7}},
@@ -160,7 +162,7 @@ func TestAnyGraphOfAnyKind(t *testing.T) {
 }
 
 func allKinds() []string {
-	kinds := []string{"", "random"}
+	kinds := []string{"", "random", "powerlaw"}
 	for _, l := range layouts() {
 		kinds = append(kinds, l.kinds...)
 	}
@@ -193,42 +195,18 @@ func TestCircleFollowsTheCycle(t *testing.T) {
 	}
 }
 
-func TestShellsPutHubsInside(t *testing.T) {
-	in := input{graph: hubs(t, 200, 3)}
-	points := placeShells(in)
-	for i := range points {
-		for j := range points {
-			if in.graph.Degree(i) > in.graph.Degree(j) {
-				require.LessOrEqual(t, points[i].length(), points[j].length()+1e-9)
-			}
-		}
-	}
-	var sizes []int
-	for _, ring := range shells(in) {
-		sizes = append(sizes, len(ring))
-	}
-	assert.Equal(t, []int{1, 6, 12, 18, 24, 30, 36, 42, 31}, sizes)
-}
+func TestPartitionsFormSeparateGroups(t *testing.T) {
+	for _, n := range []int{16, 61, 300} {
+		for _, count := range []int{2, 3, 4, 8} {
+			g, groups := turan(t, n, count)
+			points := placePartitions(input{graph: g, Options: Options{Groups: groups}})
 
-func TestHubsAreDrawnLarger(t *testing.T) {
-	d := drawing{graph: hubs(t, 100, 3), opts: Options{Kind: "powerlaw"}}
-	s, order := d.scene(), byDegree(d.graph)
-	assert.Greater(t, s.nodes[order[0]].radius, 1.5*s.nodes[order[len(order)-1]].radius)
-}
-
-func TestColumnsStandByPartition(t *testing.T) {
-	for _, partitions := range []int{2, 3, 4, 8} {
-		g, groups := turan(t, 16, partitions)
-		points := placeColumns(input{graph: g, Options: Options{Groups: groups}})
-		at := make(map[int]float64)
-		for i, p := range points {
-			if x, ok := at[groups[i]]; ok {
-				require.Equal(t, x, p.x, "partition %d of %d", groups[i], partitions)
+			gap := math.Inf(1) // the smallest distance between nodes of different partitions
+			for a, b := range g.Pairs() {
+				gap = min(gap, points[a-1].distance(points[b-1]))
 			}
-			at[groups[i]] = p.x
-		}
-		for p := 1; p < partitions; p++ {
-			require.Greater(t, at[p], at[p-1])
+			assert.InDelta(t, 1, minDistance(points), 1e-9, "%d nodes in %d partitions", n, count)
+			assert.Greater(t, gap, 2.5, "%d nodes in %d partitions", n, count)
 		}
 	}
 }

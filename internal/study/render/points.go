@@ -18,6 +18,15 @@ func (p point) dot(q point) float64      { return p.x*q.x + p.y*q.y }
 func polar(r, angle float64) point       { return point{r * math.Cos(angle), r * math.Sin(angle)} }
 func (p point) distance(q point) float64 { return p.minus(q).length() }
 
+// offsetFromSegment returns the vector to p from the nearest point of a segment. t says where that point is, from 0 at
+// a to 1 at b.
+func (p point) offsetFromSegment(a, b point) (offset point, t float64) {
+	along := b.minus(a)
+	t = p.minus(a).dot(along) / along.dot(along)
+	t = min(1, max(0, t))
+	return p.minus(a).minus(along.times(t)), t
+}
+
 // bounds returns the upper left and the lower right corner of the rectangle around the points.
 func bounds(points []point) (low, high point) {
 	if len(points) == 0 {
@@ -88,8 +97,21 @@ func (grid *pointGrid) index(p point) int {
 // that are closer than a cell's side. The order is always the same.
 func (grid *pointGrid) near(p point, visit func(i int)) {
 	column, row := grid.at(p)
-	for y := max(row-1, 0); y <= min(row+1, grid.rows-1); y++ {
-		for x := max(column-1, 0); x <= min(column+1, grid.columns-1); x++ {
+	grid.visitCells(column-1, row-1, column+1, row+1, visit)
+}
+
+// nearSegment calls visit once for every point within the given distance of a segment, and for some points farther
+// away.
+func (grid *pointGrid) nearSegment(a, b point, distance float64, visit func(i int)) {
+	left, top := grid.at(point{min(a.x, b.x) - distance, min(a.y, b.y) - distance})
+	right, bottom := grid.at(point{max(a.x, b.x) + distance, max(a.y, b.y) + distance})
+	grid.visitCells(left, top, right, bottom, visit)
+}
+
+// visitCells calls visit for every point in a rectangle of cells, which includes its bounds and may exceed the grid.
+func (grid *pointGrid) visitCells(left, top, right, bottom int, visit func(i int)) {
+	for y := max(top, 0); y <= min(bottom, grid.rows-1); y++ {
+		for x := max(left, 0); x <= min(right, grid.columns-1); x++ {
 			for _, i := range grid.cells[y*grid.columns+x] {
 				visit(int(i))
 			}

@@ -63,9 +63,7 @@ func newScene(in input) *scene {
 
 	points := s.fit(l.place(in))
 	s.setNodes(in, points)
-	if l.growsHubs {
-		s.growHubs(in.graph, points)
-	}
+	s.growHubs(in.graph, points)
 
 	s.styleEdges(points)
 	if in.Deliveries != nil {
@@ -79,7 +77,7 @@ func newScene(in input) *scene {
 // setNodes puts a node of the base radius at each point.
 func (s *scene) setNodes(in input, points []point) {
 	g := in.graph
-	radius := s.baseRadius(points)
+	radius := s.baseRadius(g, points)
 	s.nodes = make([]node, g.Len())
 	for i := range s.nodes {
 		id := g.ID(i)
