@@ -3,15 +3,18 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
 	"gossip/internal/files/nodename"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
+	"gossip/topology"
 )
 
 type plotResult struct {
@@ -34,9 +37,10 @@ func newPlotCommand(c *cli) *cobra.Command {
 		Short:      "Plot the network, or how a message spread",
 		SuggestFor: []string{"draw", "topology"},
 		Long: `
-Plot the current topology of the network: the live nodes and the links between them. A node that does not
-respond is drawn hollow. Names from a graph file are written beside the nodes where they fit, and are the
-labels of exported nodes.
+Plot the current topology of the network: the nodes and the links between them. Hubs are drawn larger. A node
+that has crashed or does not respond is drawn hollow, and its links are faint and dashed. An export has only
+the live nodes. Names from a graph file are written beside the nodes where they fit, and are the labels of
+exported nodes.
 
 With --message, the plot shows how one message spread. A node's color shows the number of hops that the
 message took to reach it, and nodes that do not have the message are hollow.
@@ -109,7 +113,15 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 		return err
 	}
 
-	drawing := render.Options{Hollow: stalled}
+	var dead []int
+	if file.export == "" {
+		graph, dead, err = withDeadNodes(graph, network.Record())
+		if err != nil {
+			return err
+		}
+	}
+
+	var drawing render.Options
 	if opts.message != "" {
 		traced, err := observe.Trace(ctx, network, opts.message)
 		if err != nil {
@@ -117,6 +129,7 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 		}
 		drawing = spreadOptions(traced, network.Record().Names())
 	}
+	drawing.Hollow = slices.Concat(stalled, dead)
 	drawing.Title = opts.header.title.or(drawing.Title)
 	drawing.Subtitle = opts.header.subtitle.or(drawing.Subtitle)
 	drawing.Warn = c.warnOnce
@@ -131,6 +144,38 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 	c.printf("Gossip network plotted to %s (%s, %s)\n", text.Printable(file.path),
 		text.Amount(graph.Len(), "node"), text.Amount(graph.EdgeCount(), "edge"))
 	return nil
+}
+
+// withDeadNodes adds the dead nodes and their recorded links to the graph of the live nodes. It also returns their IDs.
+// With a membership, the record has only the first contacts of a node, so a dead node gets no links.
+func withDeadNodes(live *topology.Graph, rec record.Network) (all *topology.Graph, dead []int, err error) {
+	var edges [][2]int32
+	for a, b := range live.Pairs() {
+		edges = append(edges, [2]int32{int32(a), int32(b)})
+	}
+
+	for _, id := range rec.IDs() {
+		if _, isLive := live.Index(id); isLive {
+			continue
+		}
+		dead = append(dead, id)
+		if rec.HasMembership() {
+			continue
+		}
+
+		for _, peer := range rec.PeerIDs(id) {
+			_, isPeerLive := live.Index(peer)
+			if isPeerLive || id < peer { // of two dead nodes, only the first adds their link
+				edges = append(edges, [2]int32{int32(id), int32(peer)})
+			}
+		}
+	}
+
+	all, err = topology.NewGraphWithIDs(rec.IDs(), edges)
+	if err != nil {
+		return nil, nil, problem.Wrap(err, "add the dead nodes to the plot")
+	}
+	return all, dead, nil
 }
 
 // spreadOptions returns the options for a drawing that shows how a message spread.

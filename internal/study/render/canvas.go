@@ -105,6 +105,12 @@ func (s *scene) styleEdges(points []point) {
 	s.edgeOpacity = min(0.75, max(0.05, wantedOpacity))
 }
 
+// brokenDash is the length of the dashes of a broken edge, and of the gaps between them.
+const brokenDash = 4.0
+
+// brokenOpacity returns the opacity of the edges of nodes that are down.
+func (s *scene) brokenOpacity() float64 { return s.edgeOpacity / 2 }
+
 // boldWidth returns the width of the edges over which a node first received the message.
 func (s *scene) boldWidth() float64 { return 2.5 * s.edgeWidth }
 

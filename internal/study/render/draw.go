@@ -15,7 +15,7 @@ type Options struct {
 	Title  string   // the text above the picture; empty means "Gossip network"
 	Kind   string   // the topology kind, which selects the layout; if empty, the shape of the graph selects it
 	Groups []int    // the partition of each node, by index; nil if there are none; see topology.Groups
-	Hollow []int    // the IDs of the nodes to draw as rings, such as nodes that do not reply
+	Hollow []int    // the IDs of the nodes that are down; they are drawn as rings, and their edges faintly
 	Names  []string // the printable names to write beside the nodes, by index; "" for no name; may be nil
 	Seed   uint64   // selects one of several equally good pictures
 

@@ -40,6 +40,7 @@ type node struct {
 	group  int // the color group, or the hop in the picture of a spread; see node.classes
 	color  RGB
 	hollow bool
+	isDown bool   // the node has crashed or does not reply
 	peers  string // the text of the tooltip, such as "3 peers: 1, 4, 9"
 }
 
@@ -54,6 +55,10 @@ type edge struct {
 
 // hasDelivered reports whether a node first received the message over this edge.
 func (e edge) hasDelivered() bool { return e.color != RGB{} }
+
+// isBroken reports whether an end of the edge is down. Such an edge is faint and dashed, unless it has delivered the
+// message.
+func (s *scene) isBroken(e edge) bool { return s.nodes[e.a].isDown || s.nodes[e.b].isDown }
 
 func newScene(in input) *scene {
 	l := choose(in)
@@ -102,6 +107,7 @@ func (s *scene) setNodes(in input, points []point) {
 	for _, id := range in.Hollow {
 		if i, ok := g.Index(id); ok {
 			s.nodes[i].hollow = true
+			s.nodes[i].isDown = true
 		}
 	}
 }
@@ -172,24 +178,33 @@ func peerList(in input, i int) string {
 
 // figure returns the scene as shapes, circles and lines of text, for the formats other than SVG.
 func (s *scene) figure() *figure {
-	shapes := []shape{{bent: true, stroke: paint{edgeColor(), s.edgeOpacity}, width: s.edgeWidth}}
+	working := shape{bent: true, stroke: paint{edgeColor(), s.edgeOpacity}, width: s.edgeWidth}
+	broken := shape{bent: true, stroke: paint{edgeColor(), s.brokenOpacity()}, width: s.edgeWidth}
+	broken.dash = []float64{brokenDash, brokenDash}
+	var colored []shape
+
 	for _, e := range s.edges {
 		path := []point{s.nodes[e.a].at, s.nodes[e.b].at}
 		if e.bent {
 			path = slices.Insert(path, 1, e.control)
 		}
 
-		// The ordinary edges come first, and share one shape. Each colored edge after them gets its own shape.
-		if e.hasDelivered() {
-			shapes = append(shapes, shape{bent: true, stroke: paint{e.color, 1}, width: s.boldWidth()})
+		switch {
+		case e.hasDelivered():
+			bold := shape{bent: true, stroke: paint{e.color, 1}, width: s.boldWidth(), paths: [][]point{path}}
+			colored = append(colored, bold)
+		case s.isBroken(e):
+			broken.paths = append(broken.paths, path)
+		default:
+			working.paths = append(working.paths, path)
 		}
-		last := &shapes[len(shapes)-1]
-		last.paths = append(last.paths, path)
 	}
 
 	backgrounds, names := s.nameShapes()
 	lines := slices.Concat(s.header(), s.labels(), names)
-	return &figure{page: s.page, shapes: append(shapes, backgrounds...), nodes: s.nodes, lines: lines}
+	shapes := slices.Concat([]shape{working, broken}, colored, backgrounds)
+	shapes = slices.DeleteFunc(shapes, func(each shape) bool { return len(each.paths) == 0 })
+	return &figure{page: s.page, shapes: shapes, nodes: s.nodes, lines: lines}
 }
 
 // labels returns the IDs of the nodes, to be written into the circles. It returns nil if there is no room.

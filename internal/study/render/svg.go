@@ -6,6 +6,7 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -124,7 +125,7 @@ func (l line) writeSVG(out *bufio.Writer) {
 //
 // Every node is a circle of the class "node", with its ID in data-id and a title that browsers show as a tooltip.
 // Every edge is a line or a path, with the IDs of its ends in data-a and data-b. Its class is "first" if it delivered
-// the message, and otherwise "edge".
+// the message, and otherwise "edge". An "edge" of a node that is down also has the class "broken".
 func (s *scene) writeSVG(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	openSVG(out, s.page, s.rules())
@@ -180,8 +181,11 @@ func (s *scene) writeEdge(out *bufio.Writer, e edge) {
 	}
 
 	style := `class="edge"`
-	if e.hasDelivered() {
+	switch {
+	case e.hasDelivered():
 		style = fmt.Sprintf(`class="first" fill="none" stroke="%s" stroke-width="%.2f"`, e.color, s.boldWidth())
+	case s.isBroken(e):
+		style = `class="edge broken"`
 	}
 	fmt.Fprintf(out, `<%s %s data-a="%d" data-b="%d" %s/>`+"\n", element, style, a.id, b.id, geometry)
 }
@@ -193,6 +197,10 @@ func (s *scene) rules() string {
 	fmt.Fprintf(&out, ".subtitle{font-size:%spx;fill:%s}\n", decimal(s.subtitleSize()), subtitleColor())
 	fmt.Fprintf(&out, ".edge{fill:none;stroke:%s;stroke-width:%s;stroke-opacity:%s}\n",
 		edgeColor(), decimal(s.edgeWidth), decimal(s.edgeOpacity))
+	if slices.ContainsFunc(s.edges, s.isBroken) {
+		fmt.Fprintf(&out, ".broken{stroke-opacity:%s;stroke-dasharray:%s}\n",
+			decimal(s.brokenOpacity()), decimal(brokenDash))
+	}
 
 	if s.fontSize > 0 {
 		fmt.Fprintf(&out, ".label{font-size:%spx;text-anchor:middle;pointer-events:none}\n",

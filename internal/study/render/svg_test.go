@@ -126,6 +126,31 @@ func TestSVGMarksHollowNodes(t *testing.T) {
 	assert.Equal(t, "4", hollow[1].attributes["data-id"])
 }
 
+func TestEdgesOfNodesThatAreDownAreFaint(t *testing.T) {
+	for name, opts := range map[string]Options{
+		"network": {Hollow: []int{4}},
+		"spread":  {Hollow: []int{4}, Deliveries: along(2), LastHop: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			document := bytesOf(t, cycle(t, 6), SVG, opts)
+			var ends []string
+			for _, e := range pick(parse(t, document), "edge", "broken") {
+				ends = append(ends, e.attributes["data-a"]+"-"+e.attributes["data-b"])
+			}
+			assert.Equal(t, []string{"3-4", "4-5"}, ends)
+			assert.Contains(t, string(document), ".broken{stroke-opacity:")
+
+			shapes := drawing{graph: cycle(t, 6), opts: opts}.scene().figure().shapes
+			working, broken := shapes[0], shapes[1]
+			assert.Len(t, working.paths, 4)
+			assert.Len(t, broken.paths, 2)
+			assert.NotEmpty(t, broken.dash)
+			assert.Greater(t, broken.stroke.opacity, 0.15)
+			assert.Less(t, broken.stroke.opacity, working.stroke.opacity)
+		})
+	}
+}
+
 func TestSVGEscapesTitles(t *testing.T) {
 	title := "a<b> & \"c\" ]]> \x00\x1b[31m\xff é 🙂"
 	all := parse(t, bytesOf(t, cycle(t, 16), SVG, Options{Title: title}))
