@@ -118,6 +118,7 @@ dist: build ## write reproducible archives for PLATFORMS and of the site, and th
 
 .PHONY: site
 site: ## write the web UI as a static site into SITE (site), with the lessons in its folder my-lessons
+	@echo 'Compiling the program that writes the site.'
 	$(GO) run ./scripts/dist -site '$(SITE)'
 
 .PHONY: e2e

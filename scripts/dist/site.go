@@ -25,6 +25,8 @@ func writeSite(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
+
+	fmt.Println("Compiling the simulator to WebAssembly. The first time, this takes a minute or two.")
 	files, err := siteFiles(ctx, index)
 	if err != nil {
 		return err
@@ -53,6 +55,7 @@ func siteFiles(ctx context.Context, index string) ([]file, error) {
 		{path: "worker/simulator.wasm.gz", content: simulator},
 		{path: "worker/wasm_exec.js", content: loader},
 		{path: "NOTICES.txt", content: licenses},
+		{path: ".nojekyll"}, // makes GitHub Pages serve the files as they are
 		{path: web.SiteLessons + "/" + lesson.IndexName, content: []byte(index)},
 	}
 
