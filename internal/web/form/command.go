@@ -3,10 +3,12 @@ package form
 import (
 	"fmt"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/base/version"
 	"gossip/internal/study/scenario"
 )
 
@@ -24,19 +26,32 @@ func Commands(settings url.Values) (commands []string) {
 // commandWords returns the part of a run's command that precedes the flags: the program and the topology.
 func commandWords(side url.Values) []string {
 	graph := scenario.SplitTopology(side.Get("topology"))
+	program := programCommand(os.Args, version.Module())
 	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file, so one is piped to it
 		content := ""
 		if len(graph) > 0 {
 			content = fmt.Sprintf("topology = %q", side.Get("topology"))
 		}
-		return []string{"echo", text.ShellWord(content), "|", "gossip", "run", "/dev/stdin"}
+		return []string{"echo", text.ShellWord(content), "|", program, "run", "/dev/stdin"}
 	}
 
-	words := []string{"gossip", "simulate"}
+	words := []string{program, "simulate"}
 	for _, word := range graph {
 		words = append(words, text.ShellWord(word))
 	}
 	return words
+}
+
+// programCommand returns how a shell starts the running program, whose arguments are args. module is the result of
+// version.Module. A user's program is started as it was this time, because gossip lacks the protocols of that program.
+func programCommand(args []string, module string) string {
+	switch {
+	case module == "":
+		return "gossip"
+	case strings.Contains(args[0], "/go-build"): // go run has built the program in a directory of its own
+		return "go run ."
+	}
+	return text.ShellWord(args[0])
 }
 
 // flagWords returns the flags of a run as people would type them, with the main flags first.
