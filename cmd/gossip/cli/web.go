@@ -135,9 +135,8 @@ func (f *webUIFlags) announce(c *cli, address string) error {
 // webUIQuery returns the URL query with which the web UI shows an experiment. It fails if the web UI could only
 // show an error.
 func webUIQuery(d *experiment.Design) (url.Values, error) {
-	if d.AnyPoint(scenario.Point.Aggregates) || d.AnyPoint(scenario.Point.Learns) {
-		return nil, problem.Usagef("the web UI shows how messages spread, but this run has no messages").
-			WithHint(withoutUIHint(d))
+	if d.AnyPoint(scenario.Point.Learns) {
+		return nil, form.NothingToShow(true).WithHint(withoutUIHint(d))
 	}
 	if len(d.Points) > 2 {
 		return nil, problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/live/realrun"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/netmodel"
 	"gossip/internal/study/experiment"
 	"gossip/internal/web/recording"
 )
@@ -14,8 +15,11 @@ import (
 // runProcesses makes one run of an experiment in real processes, and records what they report.
 func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*recording.Recording, error) {
 	setup := design.Points[0].Setup
-	hasWorkload := setup.Load.Count != 0 || len(setup.Writes) > 0
-	if !hasWorkload && setup.Protocol.Info().SpreadsMessages() {
+	if !setup.Protocol.Info().SpreadsMessages() {
+		return nil, problem.Usagef("real processes record only how messages spread, but %s spreads none",
+			setup.Protocol.Info().Name).WithHint("use the simulator, or watch such a network under Live network")
+	}
+	if setup.Load.Count == 0 && len(setup.Writes) == 0 {
 		return nil, problem.Usagef("real processes record only how messages spread, but messages is 0").
 			WithHint("publish a message, or use the simulator")
 	}
@@ -38,6 +42,9 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.SetGraph(cfg.Graph, spec)
+	if netmodel.IsWorld(cfg.Network.Table) {
+		r.PlaceInCities(cfg.Seed)
+	}
 	r.SetMembership(cfg.Protocol)
 	r.SetAudience(cfg.Byzantine(), cfg.Subscribers)
 

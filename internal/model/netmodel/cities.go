@@ -1,17 +1,17 @@
 package netmodel
 
-// A city is a place for the nodes of --latency world.
-type city struct {
-	name                string
-	latitude, longitude float64 // in degrees
+// A City is a place for the nodes of --latency world.
+type City struct {
+	Name                string
+	Latitude, Longitude float64 // in degrees
 	percent             int     // the percentage of all nodes that is in the city
 }
 
 // cities returns the places of --latency world. Their percentages add up to 100. The total of each region is its share
 // of Bitcoin's nodes in 2019, and the division within a region is our choice; see doc/reference/network-model.md.
 // Any change to this list, even to its order, changes the results of all seeds.
-func cities() []city {
-	return []city{
+func cities() []City {
+	return []City{
 		// Europe: 50 %
 		{"Frankfurt", 50.11, 8.68, 12},
 		{"Amsterdam", 52.37, 4.90, 6},

@@ -19,7 +19,8 @@ const (
 	routePercent = 163                  // the multiple, in percent
 )
 
-const worldSource = "latency " + string(settings.FromWorld)
+// WorldSource is the link.Table.Source of --latency world.
+const WorldSource = "latency " + string(settings.FromWorld)
 
 // worldTable returns the latencies between the cities. It has no nodes until PlaceInCities adds them.
 func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
@@ -32,7 +33,7 @@ func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
 		return nil, "", unusedUnitError()
 	}
 
-	table := &link.Table{Source: worldSource, Regions: &link.RegionTimes{Times: timesBetween(cities())}}
+	table := &link.Table{Source: WorldSource, Regions: &link.RegionTimes{Times: timesBetween(cities())}}
 	for _, row := range table.Regions.Times {
 		table.Longest = max(table.Longest, slices.Max(row))
 	}
@@ -43,10 +44,10 @@ func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
 
 // timesBetween returns the one-way latencies. They are the same on all machines, because link.Points rounds its
 // times, and the rest is integer arithmetic.
-func timesBetween(cities []city) [][]time.Duration {
+func timesBetween(cities []City) [][]time.Duration {
 	points := make(link.Points, len(cities))
 	for i, c := range cities {
-		points[i] = link.Point(pointOf(topology.Position{Latitude: c.latitude, Longitude: c.longitude}))
+		points[i] = link.Point(pointOf(topology.Position{Latitude: c.Latitude, Longitude: c.Longitude}))
 	}
 
 	times := make([][]time.Duration, len(cities))
@@ -60,7 +61,7 @@ func timesBetween(cities []city) [][]time.Duration {
 }
 
 // IsWorld reports whether a table comes from --latency world. The table may be nil.
-func IsWorld(table *link.Table) bool { return table != nil && table.Source == worldSource }
+func IsWorld(table *link.Table) bool { return table != nil && table.Source == WorldSource }
 
 // cityDraws selects the random stream for the cities, so that they are independent of the rest of a run.
 const cityDraws = 0x636974696573
@@ -72,6 +73,23 @@ func PlaceInCities(table *link.Table, n int, seed uint64) *link.Table {
 		return table
 	}
 
+	placed := *table
+	placed.Regions = &link.RegionTimes{RowOf: drawCities(n, seed), Times: table.Regions.Times}
+	return &placed
+}
+
+// CitiesOf returns the city that PlaceInCities gives each of n nodes.
+func CitiesOf(n int, seed uint64) []City {
+	all := cities()
+	byNode := make([]City, n)
+	for i, row := range drawCities(n, seed) {
+		byNode[i] = all[row]
+	}
+	return byNode
+}
+
+// drawCities returns an index in cities for each of n nodes.
+func drawCities(n int, seed uint64) []int32 {
 	// A city with 3% of the nodes appears three times in rowByPercent, so a uniform draw follows the percentages.
 	var rowByPercent []int32
 	for row, c := range cities() {
@@ -83,8 +101,5 @@ func PlaceInCities(table *link.Table, n int, seed uint64) *link.Table {
 	for i := range rowOf {
 		rowOf[i] = rowByPercent[random.IntN(len(rowByPercent))]
 	}
-
-	placed := *table
-	placed.Regions = &link.RegionTimes{RowOf: rowOf, Times: table.Regions.Times}
-	return &placed
+	return rowOf
 }

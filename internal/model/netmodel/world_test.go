@@ -24,7 +24,7 @@ func TestTimesBetweenCities(t *testing.T) {
 	world := newWorld(t)
 	between := func(from, to string) time.Duration {
 		rowOf := func(name string) int {
-			return slices.IndexFunc(cities(), func(c city) bool { return c.name == name })
+			return slices.IndexFunc(cities(), func(c City) bool { return c.Name == name })
 		}
 		return world.Regions.Times[rowOf(from)][rowOf(to)]
 	}
@@ -53,7 +53,7 @@ func TestCitiesGetTheirPercentageOfTheNodes(t *testing.T) {
 	}
 	total, sumOfSquares := 0, 0
 	for row, c := range cities() {
-		assert.InEpsilon(t, c.percent*n/100, counts[row], 0.04, c.name)
+		assert.InEpsilon(t, c.percent*n/100, counts[row], 0.04, c.Name)
 		total, sumOfSquares = total+c.percent, sumOfSquares+c.percent*c.percent
 	}
 	assert.Equal(t, 100, total)

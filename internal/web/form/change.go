@@ -115,6 +115,7 @@ func withFlag(settings url.Values, name, value string) url.Values {
 		"from":     defaultOrigin(settings),
 		"relays":   "1",
 		"signed":   "false",
+		"values":   "ids",
 	}
 	defaultValue := cmp.Or(presetOf(settings).Flag(name), defaults[name])
 	if value == "" || value == defaultValue {

@@ -39,10 +39,8 @@ func designsOf(settings url.Values) (designs []*experiment.Design, _ error) {
 		}
 
 		setup := design.Points[0].Setup
-		showsMembers := setup.Protocol.HasMembership() && !UsesProcesses(side)
-		hasSomethingToShow := hasMessages(setup) || showsMembers
-		if !setup.Protocol.Info().SpreadsMessages() || !hasSomethingToShow {
-			return nil, problem.Usagef("the web UI shows how messages spread, but this run has no messages")
+		if err := checkSubject(setup, UsesProcesses(side)); err != nil {
+			return nil, err
 		}
 
 		if len(designs) > 0 {
@@ -54,6 +52,31 @@ func designsOf(settings url.Values) (designs []*experiment.Design, _ error) {
 		designs = append(designs, design)
 	}
 	return designs, nil
+}
+
+// checkSubject refuses a run in which the page would have nothing to show. Real processes record only messages.
+func checkSubject(setup *scenario.Setup, usesProcesses bool) error {
+	info := setup.Protocol.Info()
+	showsMessages := info.SpreadsMessages() && hasMessages(setup)
+	showsMembers := info.SpreadsMessages() && setup.Protocol.HasMembership()
+
+	switch {
+	case showsMessages:
+		return nil
+	case usesProcesses:
+		return problem.Usagef("real processes record only how messages spread, but this run has no messages")
+	case showsMembers || info.Aggregates():
+		return nil
+	}
+	return NothingToShow(info.Learns())
+}
+
+// NothingToShow returns the error for a run without messages, estimates or a membership to show.
+func NothingToShow(isLearning bool) *problem.Error {
+	if isLearning {
+		return problem.Usagef("the web UI cannot show how nodes learn")
+	}
+	return problem.Usagef("the web UI shows how messages spread, but this run has no messages")
 }
 
 // hasMessages reports whether a run publishes messages or writes values.

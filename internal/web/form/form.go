@@ -74,11 +74,17 @@ func Describe(settings url.Values) (Form, error) {
 	protocol := d.protocolGroup()
 	membership := d.membershipGroup()
 	network := d.networkGroup()
-	groups := []Group{protocol, network, membership}
-	if !hasMessages(d.setup) { // the protocol has nothing to do, so the membership comes first
-		groups = []Group{membership, network, protocol}
+
+	var groups []Group
+	switch {
+	case d.setup.Protocol.Info().Aggregates():
+		groups = []Group{protocol, network, membership, d.valuesGroup()}
+	case hasMessages(d.setup):
+		groups = []Group{protocol, network, membership, d.messagesGroup()}
+	default: // the protocol has nothing to do, so the membership comes first
+		groups = []Group{membership, network, protocol, d.messagesGroup()}
 	}
-	groups = slices.Concat(groups, []Group{d.messagesGroup()}, d.observerGroups(), []Group{d.comparisonGroup()})
+	groups = slices.Concat(groups, d.observerGroups(), []Group{d.comparisonGroup()})
 
 	return Form{
 		Groups:   groups,

@@ -119,7 +119,7 @@ func TestAnImpossibleValueIsRefused(t *testing.T) {
 		{"num-nodes", "many"}:      "num-nodes",
 		{"param.fanout", "3"}:      "fanout",
 		{"topology", "file /none"}: "/none",
-		{"protocol", "pushsum"}:    "no messages",
+		{"protocol", "learning"}:   "how nodes learn",
 	} {
 		_, _, err := Apply(parse(t, ""), change)
 		assert.ErrorContains(t, err, want, change)
@@ -129,7 +129,7 @@ func TestAnImpossibleValueIsRefused(t *testing.T) {
 func TestControlsComeFromTheCatalog(t *testing.T) {
 	offered := valuesOf(controlOf(t, parse(t, ""), "protocol"))
 	for _, info := range catalog.Protocols() {
-		assert.Equal(t, info.SpreadsMessages(), slices.Contains(offered, info.Name), info.Name)
+		assert.Equal(t, !info.Learns(), slices.Contains(offered, info.Name), info.Name)
 	}
 	rumor := parse(t, "protocol=rumor&param=mode=pull&param=interval=70ms")
 	fanout := controlOf(t, rumor, "param.fanout")

@@ -74,3 +74,13 @@ func sizeLabel(size string) string {
 	}
 	return strings.Replace(size, "KiB", " KiB", 1)
 }
+
+// valuesGroup takes the place of messagesGroup for a protocol that aggregates.
+func (d describer) valuesGroup() Group {
+	menu := newMenu("values", "Start with", d.flag("values", "ids"), []Option{
+		{"ids", "The node's ID", "Node 1 starts with the value 1, node 2 with 2, and so on."},
+		{"uniform:0..100", "Random values", "Each node starts with a random value from 0 to 100."},
+		{"1", "1 at each node", "With pushsum and the weight one, the sum of these values counts the nodes."},
+	})
+	return Group{Name: "values", Title: "Values", Summary: menu.current().Label, Controls: []Control{menu}}
+}

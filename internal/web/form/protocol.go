@@ -52,7 +52,7 @@ func (d describer) presetMenu() Control {
 // protocolOptions lists the protocols that the page can show.
 func protocolOptions() (options []Option) {
 	for _, info := range catalog.Protocols() {
-		if info.SpreadsMessages() {
+		if !info.Learns() {
 			options = append(options, Option{Value: info.Name, Label: info.Name, Doc: sentence(info.Summary)})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/netmodel"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/web/form"
@@ -72,7 +73,9 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 		return nil, err
 	}
 
-	if r.Members != nil && len(r.Messages) == 0 { // without messages, the title names only the membership
+	protocol, _ := catalog.LookupProtocol(h.Protocol) // a trace may have a protocol that this program lacks
+	isProtocolIdle := len(r.Messages) == 0 && !protocol.Aggregates()
+	if r.Members != nil && isProtocolIdle {
 		r.Title = h.Membership
 	}
 	return &r.Recording, nil
@@ -93,6 +96,9 @@ func newTraceRecorder(h trace.Header) (*traceRecorder, error) {
 		r.lastLatency = 0 // replaces initialLatency, which is not a whole number of rounds
 	}
 	r.SetGraph(graph, spec)
+	if h.Texts.Table == netmodel.WorldSource {
+		r.PlaceInCities(h.Seed)
+	}
 	r.SetAudience(h.Byzantine, h.Subscribers)
 	return r, nil
 }
@@ -114,6 +120,7 @@ func (r *traceRecorder) readSimulation(reader *trace.Reader) error {
 	case isFull:
 		r.End = r.time(lastAt)
 		r.IsCut = true
+		r.cutAt = lastAt
 		r.AddNotes(full.note(lastAt, r.round))
 	case err != nil:
 		return err

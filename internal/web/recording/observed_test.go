@@ -60,6 +60,9 @@ func TestObserver(t *testing.T) {
 		recording, err := Recorder{}.Run(t.Context(), side)
 		require.NoError(t, err)
 		assert.Equal(t, []observedMetric{want}, recording.Observed)
+		require.Len(t, recording.Curves, 1)
+		assert.Equal(t, "Spy echo", recording.Curves[0].Title)
+		assert.Equal(t, new(0.5), recording.Curves[0].Value[0])
 	}
 
 	settings, _, err = form.Apply(settings, form.Change{Name: "against", Value: "right.processes=true"})

@@ -50,7 +50,7 @@ type Packets struct {
 // packetType describes control packets or parts.
 type packetType struct {
 	Verb string `json:"verb"`
-	Role string `json:"role"` // announcement, digest, request, feedback, other or part
+	Role string `json:"role"` // announcement, digest, request, feedback, value, other or part
 
 	Needed int `json:"needed,omitempty"` // how many such parts rebuild a message
 }
@@ -92,6 +92,8 @@ func roleOf(kind *gossip.PacketKind) string {
 		return "request"
 	case kind.Role == protocol.Feedback:
 		return "feedback"
+	case kind.Content == gossip.ValueContent || kind.Content == gossip.SumWeightContent:
+		return "value"
 	}
 	return "other"
 }

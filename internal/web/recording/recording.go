@@ -2,8 +2,10 @@ package recording
 
 import (
 	"math"
+	"time"
 
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/netmodel"
 	"gossip/topology"
 )
 
@@ -30,11 +32,14 @@ type Recording struct {
 	// Coordinates has the latitude and the longitude of each node in degrees, or nil for a node without them. It is
 	// empty if no node has any.
 	Coordinates []*[2]float64 `json:"coordinates,omitempty"`
-	Partitions  []Partition   `json:"partitions,omitempty"` // the partitions do not overlap in time
+	InCities    bool          `json:"in_cities,omitempty"` // the coordinates are those of the cities of --latency world
+
+	Partitions []Partition `json:"partitions,omitempty"` // the partitions do not overlap in time
 
 	Faults []simulatedFault `json:"fault_spans,omitempty"` // set only by Simulate
 
 	Observed []observedMetric `json:"observed,omitempty"` // set only by Simulate
+	Curves   []curve          `json:"curves,omitempty"`   // set only by Simulate
 
 	Packets    Packets    `json:"packets"`
 	Deliveries Deliveries `json:"deliveries"`
@@ -48,9 +53,13 @@ type Recording struct {
 	Overlay *overlay `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
 	States  *states  `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
 
+	Estimates *estimates `json:"estimates,omitempty"` // nil unless a simulated protocol aggregates
+
 	End    int64 `json:"end"`
 	IsReal bool  `json:"is_real,omitempty"` // the run used real processes, which record no control packets
 	IsCut  bool  `json:"is_cut,omitempty"`  // the run continues after End, but the rest is too large to show
+
+	cutAt time.Duration // the time of End in the run; set only if IsCut
 
 	audience
 
@@ -173,5 +182,21 @@ func (r *Recording) SetCoordinates(byID map[int][2]float64) {
 
 	if count > 0 {
 		r.Coordinates = coordinates
+	}
+}
+
+// PlaceInCities puts the nodes into the cities that --latency world gives them in a run with a seed. The cities replace
+// the coordinates of a graph file, because they decide the latencies. Nodes without names get those of their cities.
+func (r *Recording) PlaceInCities(seed uint64) {
+	r.InCities = true
+	r.Coordinates = nil
+
+	var names []string
+	for _, city := range netmodel.CitiesOf(len(r.IDs), seed) {
+		r.Coordinates = append(r.Coordinates, &[2]float64{city.Latitude, city.Longitude})
+		names = append(names, city.Name)
+	}
+	if r.Names == nil {
+		r.Names = names
 	}
 }

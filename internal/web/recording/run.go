@@ -65,13 +65,13 @@ func (r Recorder) design(side url.Values) (*experiment.Design, error) {
 
 // checkShowable refuses a recording that has nothing for the page to show.
 func checkShowable(r *Recording, setup *scenario.Setup) error {
-	if len(r.Messages) > 0 {
+	if len(r.Messages) > 0 || r.Estimates != nil {
 		return nil
 	}
 
-	noMessages := problem.Usagef("the web UI shows how messages spread, but this run has no messages")
+	noMessages := form.NothingToShow(setup.Protocol.Info().Learns())
 	switch {
-	case !setup.Protocol.Info().SpreadsMessages():
+	case setup.Protocol.Info().Learns():
 		return noMessages.WithHint("choose another protocol; see gossip help protocols")
 	case r.Members != nil: // the page shows the membership instead
 		return nil

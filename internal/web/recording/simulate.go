@@ -27,6 +27,7 @@ func newInspectors(setup *scenario.Setup) []inspector {
 	all := []inspector{
 		newOverlayInspector(setup),
 		newStateInspector(setup),
+		newEstimateInspector(setup),
 		newSuspicionInspector(setup),
 		&faultInspector{round: roundOf(setup)},
 	}
@@ -65,18 +66,44 @@ func (u *unreadEvent) flush(read func(event trace.Record)) {
 	}
 }
 
-// Simulate makes the first run of a design, and converts its trace to a recording while the run is in progress.
+// Simulate makes the first run of a design, and records it.
 func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error) {
-	setup := design.Points[0].Setup
-	inspectors := newInspectors(setup)
+	charted := chartedMetrics(design)
+	if len(charted) > 0 {
+		if err := design.RequestCurves(charted); err != nil {
+			return nil, err
+		}
+	}
+
+	recording, result, err := recordTrace(ctx, design)
+	if err != nil {
+		return nil, err
+	}
+	recording.Observed = observedMetrics(design.Points[0].Setup.Request, &result)
+
+	series := result.Series
+	if recording.IsCut && len(charted) > 0 {
+		if series, err = seriesUntil(ctx, design, recording.cutAt); err != nil {
+			return nil, err
+		}
+	}
+	recording.addCurves(charted, series)
+
+	recording.addNotesOf(design)
+	return recording, nil
+}
+
+// recordTrace makes the first run of a design, and converts its trace to a recording while the run is in progress. The
+// result is empty if the recording is cut.
+func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, result sim.Result, _ error) {
+	inspectors := newInspectors(design.Points[0].Setup)
 	var functions []experiment.Inspector
 	for _, each := range inspectors {
 		functions = append(functions, each.inspect)
 	}
-	var result sim.Result
 	write, err := design.TraceWithResult(&result, functions...)
 	if err != nil {
-		return nil, err
+		return nil, result, err
 	}
 
 	// The simulation writes its trace into a pipe, from which this goroutine reads it.
@@ -93,18 +120,24 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	_ = traceReader.Close()
 	running.Wait()
 	if err != nil {
-		return nil, err
+		return nil, result, err
 	}
 
 	for _, each := range inspectors {
 		each.addTo(recording)
 	}
-	recording.Observed = observedMetrics(setup.Request, &result)
-	notes := slices.Concat(
-		design.NetworkNotes, design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)
-	recording.AddNotes(notes...)
-	if runs := design.Scenario.Runs; runs > 1 {
-		recording.AddNotes(fmt.Sprintf("this is only the first of %d runs; gossip simulate makes them all", runs))
+	return recording, result, nil
+}
+
+// addNotesOf adds what gossip simulate would note about a design.
+func (r *Recording) addNotesOf(design *experiment.Design) {
+	if !r.InCities { // the map shows what the note on the cities says
+		r.AddNotes(design.NetworkNotes...)
 	}
-	return recording, nil
+	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
+	r.AddNotes(unchartedNote(design))
+
+	if runs := design.Scenario.Runs; runs > 1 {
+		r.AddNotes(fmt.Sprintf("this is only the first of %d runs; gossip simulate makes them all", runs))
+	}
 }
