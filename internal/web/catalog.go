@@ -21,6 +21,9 @@ type menus struct {
 
 	// IsSite says that the page is the static site, whose back end is a worker.
 	IsSite bool `json:"isSite"`
+
+	// Program is the beginning of each command that the page shows; see form.Program.
+	Program string `json:"program"`
 }
 
 type protocolChoice struct {
@@ -48,7 +51,7 @@ type presetChoice struct {
 }
 
 func newMenus(isSite bool) menus {
-	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol, IsSite: isSite}
+	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol, IsSite: isSite, Program: form.Program()}
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
 			usual, _ := scenario.UsualTopology(info, recording.MaxNodes)

@@ -26,7 +26,7 @@ func Commands(settings url.Values) (commands []string) {
 // commandWords returns the part of a run's command that precedes the flags: the program and the topology.
 func commandWords(side url.Values) []string {
 	graph := scenario.SplitTopology(side.Get("topology"))
-	program := programCommand(os.Args, version.Module())
+	program := Program()
 	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file, so one is piped to it
 		content := ""
 		if len(graph) > 0 {
@@ -42,8 +42,11 @@ func commandWords(side url.Values) []string {
 	return words
 }
 
-// programCommand returns how a shell starts the running program, whose arguments are args. module is the result of
-// version.Module. A user's program is started as it was this time, because gossip lacks the protocols of that program.
+// Program returns how a shell starts the running program. A user's program is started as it was this time, because
+// gossip lacks the protocols of that program.
+func Program() string { return programCommand(os.Args, version.Module()) }
+
+// programCommand is Program for some arguments of a process, and for the result of version.Module.
 func programCommand(args []string, module string) string {
 	switch {
 	case module == "":

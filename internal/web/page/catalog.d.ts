@@ -5,4 +5,5 @@ export const catalog: {
   presets: { name: string, summary: string, settings: Record<string, string>, latency: string, about: string[] }[],
   periodicProtocol: string,
   isSite: boolean,
+  program: string,
 };

@@ -1,6 +1,7 @@
 // @ts-check
 // Running commands of the gossip program, and showing the last one with its output.
 import { find } from '../base/dom.js';
+import { catalog } from '../catalog.js';
 
 export class Commands {
   #count = 0; // of the commands that were begun
@@ -57,7 +58,7 @@ export class Commands {
    */
   line(words) {
     const end = words.includes('--') ? words.indexOf('--') : words.length;
-    return ['gossip', ...words.toSpliced(end, 0, ...this.flags)].map(quote).join(' ');
+    return [catalog.program, ...words.toSpliced(end, 0, ...this.flags).map(quote)].join(' ');
   }
 }
 
