@@ -62,8 +62,9 @@ func followARumor(p tab) {
 	assert.Equal(p, "round 3", p.text("#clock b"))
 	assert.Equal(p, "has lost interest: in its last cycle, it reached only nodes that already had the message",
 		p.text(current))
-	assert.Equal(p, []int{0, 1},
-		value[[]int](p, "[...gossip.sides[0].recording.states.stoppedAt(gossip.player.t)].sort()"))
+	const spreaders = "[...gossip.sides[0].recording.states.spreadersAt(%s)].sort()"
+	assert.Equal(p, []int{0, 1}, value[[]int](p, fmt.Sprintf(spreaders, "100_000")), "in round 1")
+	assert.Empty(p, value[[]int](p, fmt.Sprintf(spreaders, "gossip.player.t")))
 	p.press(kb.End + "nn")
 	assert.Equal(p, "No node is spreading", p.text(".outcome"))
 	assert.Equal(p, "67%", p.text(".coverage"), "rounded to the nearest")
@@ -86,7 +87,7 @@ func stepThroughSWIM(p tab) {
 	assert.Equal(p, "Membership", p.text("#settings h2"))
 	assert.Equal(p, []string{
 		"Node 8 has crashed, and no node has noticed yet", "Node 4 probes node 8 and gets no answer",
-		"Node 4 asks other nodes to probe node 8", "No answer of node 8 comes through them either",
+		"Node 4 asks other nodes to probe node 8", "Node 8 does not answer the other nodes either",
 		"1 of 15 live nodes suspects node 8", "2 of 15 live nodes suspect node 8",
 	}, captionsOfSteps(p, 6))
 
@@ -173,7 +174,7 @@ func openAMoment(p tab) {
 func bendLinks(p tab) {
 	p.open("topology=grid&num-nodes=9&protocol=dedup&fault=partition 1,3,4,8,9 from 0s")
 	p.expect("gossip.sides[0].view.apart === 1")
-	assert.Empty(p, value[[]string](p, `import('./picture/links.js').then(({ placeOnLink }) => {
+	assert.Empty(p, value[[]string](p, `import('./picture/curves.js').then(({ placeOnLink }) => {
 		const { view, view: { x, y, radius }, data: { edges } } = gossip.sides[0];
 		const links = edges.flatMap((a, i) => i % 2 === 0 ? [[a, edges[i + 1]]] : []);
 		const steps = Array.from({ length: 50 }, (_, i) => i / 50);
@@ -186,7 +187,7 @@ func bendLinks(p tab) {
 
 func countAMesh(p tab) {
 	p.open("show=lesson&lesson=9")
-	expectStep(p, "9", "Introduction 1 of 1")
+	expectStep(p, "9", "Introduction")
 	assert.Equal(p, "Mesh of node 1: 6 of its 11 peers", p.text(".outcome"), "as the text says")
 	assert.NotRegexp(p, `d="M[^>]*dasharray="\d`, networkSVG(p), "no lazy link")
 	p.press("nn")
@@ -205,8 +206,8 @@ func undoKeepsNoColors(p tab) {
 }
 
 func seeControlsOnAPhone(p tab) {
+	p = newTab(p.TB, p.ctx, Options{}) // a reset would leave the shared tab narrow for the tests that follow
 	p.do(chromedp.EmulateViewport(390, 844))
-	defer p.do(chromedp.EmulateReset())
 	for view, control := range map[string]string{
 		"protocol=rumor": field("param.fanout"), "show=systems": "#systems [value=consul-lan]",
 	} {

@@ -90,7 +90,7 @@ func followADetection(p tab) {
 	assert.Regexp(p, `^Probe: Node \d probes node 8 and gets no answer$`, headlineAt(p, "d.lead.noticed - 6e5"))
 	assert.Equal(p, 1, value[int](p, crosses), "the unanswered probe")
 	assert.Regexp(p, `asks other nodes to probe node 8$`, headlineAt(p, "d.lead.noticed - 4.9e5"))
-	assert.Equal(p, "Probe: No answer of node 8 comes through them either", headlineAt(p, "d.lead.noticed - 4e5"))
+	assert.Equal(p, "Probe: Node 8 does not answer the other nodes either", headlineAt(p, "d.lead.noticed - 4e5"))
 	assert.Equal(p, 4, value[int](p, crosses), "and three indirect ones")
 	assert.Equal(p, "14%: 1 of 7 live nodes suspects node 8", headlineAt(p, "d.lead.noticed"))
 	assert.Greater(p, value[float64](p, `(({ pace, detection: { lead } }) =>

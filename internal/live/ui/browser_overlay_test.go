@@ -31,7 +31,7 @@ func showACrowd(p tab) {
 // showATree has the ring of TestAGraftRepairsTheTree.
 func showATree(p tab) {
 	p.open("topology=circular&num-nodes=5&protocol=plumtree&latency=10ms&messages=2&rate=5&seed=1" +
-		"&fault=crash 2 at 100ms")
+		"&fault=crash 2 at 100ms&details=on")
 	assert.Equal(p, []string{"first copy", "duplicate", "announcement (IHAVE)", "request (GRAFT)", "control (PRUNE)",
 		"eager link (tree)", "lazy link"}, p.packetLegend())
 	assert.Equal(p, []int{5, 0}, []int{p.countLines(0, "eager"), p.countLines(0, "lazy")})
@@ -50,7 +50,7 @@ func showATree(p tab) {
 // showARepair has honest nodes whose whole mesh drops.
 func showARepair(p tab) {
 	p.open("topology=random 20&num-nodes=36&protocol=gossipsub&fault=drop 70%25&seed=8")
-	assert.Subset(p, p.packetLegend(), []string{"announcement (IHAVE)", "request (IWANT)", "eager link (mesh)",
+	assert.Subset(p, p.packetLegend(), []string{"announcement (IHAVE)", "request (IWANT)", "mesh link of the origin",
 		"delivered on request", "delivered to a dropper", "drops messages"})
 	const labels = `import('./run/repairs.js').then(({ repairsOf }) => {
 		const { view, recording, recording: { packets: { start, end } } } = gossip.sides[0];
@@ -82,7 +82,7 @@ func showARepair(p tab) {
 func (p tab) packetLegend() []string {
 	p.Helper()
 	return value[[]string](p, `import('./picture/entries.js').then(({ packetLegend }) =>
-		packetLegend(gossip.sides.map((side) => side.recording), 'dark').map(({ label }) => label))`)
+		packetLegend(gossip.sides.map((side) => side.view)).map(({ label }) => label))`)
 }
 
 // countLines counts the lines that the picture of a moment has in a color of inks.js.

@@ -98,7 +98,7 @@ func arrangeByParts(p tab) {
 }
 
 func followAStem(p tab) {
-	p.open("topology=line&num-nodes=4&protocol=stemmed&param=stem=1&latency=10ms&from=1&seed=1&diagram=on")
+	p.open("topology=line&num-nodes=4&protocol=stemmed&param=stem=1&latency=10ms&from=1&seed=1&diagram=on&details=on")
 	assert.Subset(p, diagramOf(p, "arrows", writeArrow),
 		[]string{"1>2 STEM 0", "2>1 duplicate", "2>3 message", "3>4 message"})
 	assert.Subset(p, shownTexts(p, "#legend .marks li"), []string{"first copy", "duplicate", "part (STEM)"})

@@ -31,6 +31,9 @@ const auditScript = `{
     if (control.closest('.parameter')) { // they come from the catalog, and all work alike
       return 'parameter ' + control.type;
     }
+    if (control.matches('.pointer')) { // they come from the texts of lessons, and all work alike
+      return 'pointer';
+    }
     if (control.id) {
       return '#' + control.id;
     }

@@ -99,6 +99,7 @@ func useCommonControls(p tab) {
 	hoverCharts(p, "#charts")
 	switchLayout(p)
 	useDiagram(p)
+	showDetails(p)
 	switchTheme(p)
 	showKeys(p)
 	savePicture(p)
@@ -108,6 +109,20 @@ func useCommonControls(p tab) {
 			copyLink(p)
 		}
 	}
+}
+
+// showDetails leaves them hidden. A judged run always has them, and no button.
+func showDetails(p tab) {
+	const hasDetails = "gossip.sides.every(({ view }) => view.marks.has('announcements'))"
+	if value[bool](p, "Boolean(gossip.sides[0].data.judged)") {
+		p.expect("%s && !details.checkVisibility()", hasDetails)
+		return
+	}
+
+	p.click("#details")
+	p.expect("%s && details.ariaPressed === 'true'", hasDetails)
+	p.click("#details")
+	p.expect("!%s", hasDetails)
 }
 
 // useDiagram leaves it hidden.

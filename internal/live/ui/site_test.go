@@ -30,6 +30,7 @@ func TestLongTheSite(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(lessons, "line.txt"), []byte("1 2\n2 3\n"), 0o600))
 	out, err := exec.CommandContext(t.Context(), "make", "-C", "../../..", "site", "SITE="+dir).CombinedOutput()
 	require.NoError(t, err, "%s", out)
+	assert.FileExists(t, filepath.Join(dir, ".nojekyll"))
 
 	files, mayLoad := http.StripPrefix(sitePath, http.FileServer(http.Dir(dir))), make(chan struct{})
 	p := newTabFor(t, ctx, Options{}, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -50,6 +51,7 @@ func TestLongTheSite(t *testing.T) {
 	p.open("")
 	p.expect("gossip.player.playing && gossip.player.played > 0.35 && " +
 		"document.documentElement.matches('.loading-simulator')")
+	assert.Empty(t, shownTexts(p, "a[href*=network]"), "a site has no live network")
 	close(mayLoad)
 	p.press("n")
 	p.wait("gossip.sides[0].data.messages[0].origin === 1")
@@ -58,13 +60,17 @@ func TestLongTheSite(t *testing.T) {
 	takeATeachersLesson(p)
 	makeTheSameRuns(p)
 	experimentInTheSite(p)
-	switchMode(p, "network")
+
+	p.do(chromedp.Navigate(p.server + "/?show=network")) // the site has no link to it, but older links lead there
 	p.expect("document.querySelector('#elsewhere')?.textContent.includes('gossip start-network')")
 	p.checkAccessibility()
 }
 
 func takeATeachersLesson(p tab) {
 	p.open("show=lesson")
+	expectStep(p, "1", "Introduction 1 of 4")
+	p.click("#all-lessons")
+	p.click("#lessons [value='my line.toml']")
 	expectStep(p, "my line.toml", "Step 1 of 2")
 	p.click("#step-on")
 	expectStep(p, "my line.toml", "Step 2 of 2")
@@ -86,6 +92,7 @@ func makeTheSameRuns(p tab) {
 		"topology=powerlaw&num-nodes=60&protocol=rumor&loss=0.1&latency=exp:10ms",
 		"preset=ethereum&num-nodes=40&latency=world",
 		"preset=bitcoin&num-nodes=150",
+		"topology=random 3&num-nodes=16&protocol=pushsum&until=2s",
 		"topology=circular&num-nodes=12&protocol=hybrid&membership=phi&fault=crash 5 at 1s",
 		"preset=consul-lan&num-nodes=16&messages=0&fault=crash 8 at 2s&loss=0.1",
 	} {

@@ -1,4 +1,5 @@
 // The page: makes runs, and shows one or two of them on one clock. What the user does is in controls.js.
+import { refuseOldBrowser } from './base/browser.js';
 import { ask, saved } from './base/backend.js';
 import { find } from './base/dom.js';
 import { setText, withFlagHelp } from './base/words.js';
@@ -10,13 +11,14 @@ import { showSystems } from './experiment/systems.js';
 import { showLesson } from './lessons/lessons.js';
 import { showElsewhere } from './live/elsewhere.js';
 import { showNetwork } from './live/network.js';
+import { shareLooks } from './picture/looks.js';
 import { Player } from './run/player.js';
 import { paceRepairs } from './run/repairs.js';
 import { sharePace } from './run/scenes.js';
 import { cssColor } from './stage/charts.js';
 import { choose, listen } from './stage/controls.js';
 import { History } from './stage/history.js';
-import { showLegend } from './stage/legend.js';
+import { showLegend, showLegendOfNode } from './stage/legend.js';
 import { goToMoment } from './stage/moment.js';
 import { describeNode } from './stage/node.js';
 import { Figures } from './stage/panel.js';
@@ -24,6 +26,10 @@ import { Side } from './stage/side.js';
 import { drawArrivals } from './stage/track.js';
 import { describeJudgedNode, drawFaults, showVerdict } from './stage/verdict.js';
 import { showWelcome } from './welcome.js';
+
+if (refuseOldBrowser()) {
+  throw new Error('the browser is too old'); // ends this module
+}
 
 const root = document.documentElement;
 const prefersLight = matchMedia('(prefers-color-scheme: light)');
@@ -41,6 +47,10 @@ const page = {
   simulated: false, // only then can faults change the future
   /** @type {string[]} those that the last load gave to the sides */
   titles: [],
+  /** @type {string | undefined} what a lesson says; its pictures have only the marks that this mentions */
+  lessonText: undefined,
+  /** @type {((node: number) => void) | undefined} gets the clicks on nodes in place of choose */
+  pick: undefined,
   nodeActions: (node) => page.simulated ? nodeFaults(page, node) : [], // [{label, key, run, danger}]
   /** @type {(words: string) => Promise<unknown>} injects a fault now */
   addFault: (words) => addFault(page, words),
@@ -80,10 +90,11 @@ let isAtLink = opened.has('at'); // the page shows the moment of a link, so it d
  * load makes the runs of some settings, and shows them.
  * @param {URLSearchParams | string} settings
  * @param {number} [at] the moment to show, in µs
- * @param {{titles?: string[], play?: boolean}} [options] titles replace those of the sides; see autoplay for play
+ * @param {{titles?: string[], play?: boolean, layout?: string}} [options] titles replace those of the sides, and
+ *   layout the one that suits the network; see autoplay for play
  * @returns {Promise<boolean | undefined>} whether that worked; undefined if a newer call has taken over
  */
-async function load(settings, at = 0, { titles = [], play = false } = {}) {
+async function load(settings, at = 0, { titles = [], play = false, layout = '' } = {}) {
   request.abort();
   const { signal } = request = new AbortController();
   page.settings = withDefaults(settings);
@@ -106,7 +117,7 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
     takeOver(page.settings, isStep ? 'pushState' : 'replaceState');
     Object.assign(page, { simulated: !saved, titles });
     page.onload();
-    page.layout = at > 0 ? page.layout : '';
+    page.layout = at > 0 ? page.layout : layout;
     await show(recordings, at);
     if (play && !signal.aborted) {
       autoplay();
@@ -169,7 +180,9 @@ function takeOver(settings, how = 'replaceState') {
 // show takes recordings as the server sends them, and goes to a time.
 async function show(recordings, at = 0) {
   const sides = latest = recordings.map((data) => new Side(data));
-  page.layout ||= sides[0].usualLayout;
+  shareLooks(sides.map((side) => side.recording));
+  const largest = sides.reduce((most, side) => side.recording.n > most.recording.n ? side : most);
+  page.layout ||= largest.usualLayout;
   // After a fault, nodes stay where they are.
   const stays = (side) => at > 0 && side?.layout === page.layout ? side.places : undefined;
   await Promise.all(sides.map((side, i) => side.place(page.layout, stays(page.sides[i]))));
@@ -184,7 +197,7 @@ async function show(recordings, at = 0) {
     view.late = late;
     const { zoom, x, y } = before[i]?.view.camera ?? view.camera;
     Object.assign(view.camera, { zoom, x, y });
-    view.onchoose = page.choose;
+    view.onchoose = (node) => (page.pick ?? page.choose)(node);
     diagram.onseek = seek;
     find('stage').append(box);
     find('diagrams').append(diagram.box);
@@ -215,6 +228,7 @@ function restyle() {
   root.classList.toggle('projector', settings.has('projector'));
   root.classList.toggle('with-diagram', settings.has('diagram'));
   find('diagram').ariaPressed = String(settings.has('diagram'));
+  find('details').ariaPressed = String(settings.has('details'));
   passOnLooks();
   page.onrestyle();
   if (sides.length === 0) {
@@ -223,11 +237,19 @@ function restyle() {
   find('layout').textContent = page.layout === 'map' ? 'Arrange by arrival'
     : sides[0].data.coordinates ? 'Arrange on a map' : 'Arrange as a graph';
   find('layout').hidden = sides.every(({ recording }) => recording.messages.length === 0);
-  showLegend(page);
+  find('details').hidden = Boolean(sides[0].recording.judged); // such a run always has them
   sides.forEach((side, i) => {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
+    side.chooseMarks(settings.has('details'), page.lessonText);
   });
+  player.quietFrom = Math.max(...sides.map((side) => side.quietFrom));
+  showLegend(page);
+  showLegendOfNode(page);
+
+  const hasAllFigures = page.lessonText === undefined || settings.has('details') || /\btable/i.test(page.lessonText);
+  root.classList.toggle('with-metrics', hasAllFigures);
+  figures.hasTraffic = hasAllFigures;
   figures.show(sides, player);
   drawArrivals(find('arrivals'), sides, player);
   player.go(player.t);
@@ -270,7 +292,8 @@ function draw(t) {
   const { slowdown } = player;
   setText(find('clock').children[0], now);
   const factor = Math.round(Math.max(slowdown, 1 / slowdown));
-  setText(find('clock').children[1], factor === 1 ? 'real time' : `${factor} × ${slowdown > 1 ? 'slower' : 'faster'}`);
+  const pace = factor === 1 ? 'real time' : `${factor} × ${slowdown > 1 ? 'slower' : 'faster'}`;
+  setText(find('clock').children[1], player.end > 1 ? pace : ''); // else no time passes in the run
   find('time').value = player.played;
   find('time').ariaValueText = `${now}, ${sides.map((side) => side.caption.textContent).join(', ')}`;
   for (const id of ['track', 'charts']) { // on the root, it would restyle the whole page
@@ -304,6 +327,7 @@ find('histories').append(...histories.map(({ box }) => box));
 if (saved) {
   document.querySelector('h1').textContent = 'gossip'; // without the link to the first screen
 }
+document.querySelector('nav [href*=network]').toggleAttribute('hidden', catalog.isSite);
 document.querySelector(`nav [href*=${mode}]`)?.setAttribute('aria-current', 'page');
 prefersLight.addEventListener('change', restyle);
 addEventListener('unhandledrejection', (event) => {

@@ -12,7 +12,7 @@ const markup = `
       central server.</p>
   </div>
   <nav id="ways" aria-label="Ways to begin">
-    <a class="card first" href="?show=lesson">
+    <a class="card first" href="?show=lesson&lesson=1">
       <b>Take the lessons</b><span>New to gossip? Predict what happens, then watch. Five minutes each.</span>
     </a>
     <a class="card" id="way-experiment">
@@ -34,6 +34,7 @@ const markup = `
 export async function showWelcome(page) {
   page.panel.append(fromHTML(markup));
   find('way-experiment').setAttribute('href', document.querySelector('header [href*=simulation]').getAttribute('href'));
+  find('way-network').hidden = catalog.isSite;
   page.settings = new URLSearchParams(location.search); // the run is not a part of the URL
   page.restyle();
   document.querySelector('header [popovertarget=saving]').remove();
@@ -60,7 +61,6 @@ export async function showWelcome(page) {
   player.go(0.3 * player.end); // the wave has begun
   page.autoplay();
   if (catalog.isSite) {
-    find('network-state').textContent = 'This needs the program. See how to get it.';
     prepare();
   } else {
     await offerNetwork(page);

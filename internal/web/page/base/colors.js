@@ -17,12 +17,19 @@ const colors = { // dark and light
   missing: ['#ff4d6d', '#d6002f'],
   unknown: ['#e6edf3', '#111827'],
   paused: ['#ff7a59', '#c2410c'],
-  outsider: ['#4a586b', '#b4bdc9'],
+  lane: ['#4a586b', '#b4bdc9'], // of a node in a sequence diagram
+  glow: ['#ffb347', '#ffa51f'], // around the nodes that are spreading a message
+  pointer: ['#ff6ad5', '#d6249f'], // around the nodes that the text of a lesson points at
   suspect: ['#ff8ad8', '#c0268f'],
   dead: ['#e8684a', '#c2410c'],
   ramp: [
     ['#fff3a8', '#ffdf5d', '#c9dd55', '#7fd06f', '#3fbf8f', '#2aa7ab', '#3b8bc0', '#5b70c8', '#7a4fb5'],
     ['#ffcc1f', '#d4b816', '#97b02a', '#4fa04e', '#1c8f6e', '#127a80', '#1a628f', '#2f4a93', '#4a2a78'],
+  ],
+  // From estimates far below the true value to those far above it. The middle is the lightest, also in gray.
+  deviations: [
+    ['#4468e8', '#4a8af0', '#5fb0f0', '#86d2e6', '#b5efc4', '#f3e08a', '#f7b657', '#f28540', '#e5503a'],
+    ['#2447c5', '#3a74dd', '#5aa5e8', '#86d0e3', '#a9e8b8', '#f5dc7a', '#f5ab45', '#e8742c', '#c93a1e'],
   ],
   // The hues of Okabe and Ito, as in gossip plot, and darker on white. The first ones differ most, also for the
   // color-blind.

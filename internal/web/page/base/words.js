@@ -15,6 +15,20 @@ export function setText(element, text) {
 
 export const number = new Intl.NumberFormat('en').format;
 
+const threeDigits = new Intl.NumberFormat('en', { maximumSignificantDigits: 3, useGrouping: false }).format;
+
+/**
+ * @param {number} value
+ * @returns {string} with three digits, or with all digits before the point if there are up to six
+ */
+export function shortNumber(value) {
+  const size = Math.abs(value);
+  if (size >= 1e6 || size > 0 && size < 1e-4) {
+    return value.toExponential(1).replace('e+', 'e');
+  }
+  return size >= 1000 ? value.toFixed(0) : threeDigits(value);
+}
+
 /**
  * @param {number} count
  * @param {string} thing a noun in the singular

@@ -140,6 +140,7 @@ class Experiment {
       const group = this.groups.get(data.name) ?? this.#addGroup(data);
       group.update(data, (name, value) => this.change(name, value));
     }
+    this.groups.forEach(({ box }, name) => box.hidden = !groups.some((data) => data.name === name));
     this.faults.update(faults, lengths);
     this.command.show(commands);
     this.note.textContent = this.notes.splice(0).join(' ');

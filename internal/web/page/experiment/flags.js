@@ -7,10 +7,7 @@ import { presetOf, withFlags } from './settings.js';
 /** @typedef {{name: string, usage: string, value: string}} Flag */
 
 // Flags that change nothing in the picture of one run.
-const hidden = [
-  'runs', 'error', 'values', 'metrics', 'baseline', 'warmup', 'every-run', 'trace-hash', 'data', 'label', 'per',
-  'against',
-];
+const hidden = ['runs', 'baseline', 'warmup', 'every-run', 'trace-hash', 'data', 'label', 'per', 'against'];
 
 const markup = `
   <form id="all-settings" method="dialog" popover aria-label="All settings" autocomplete="off">

@@ -38,7 +38,7 @@ export class Luck {
     this.box = element('section', { id: 'luck', hidden: true },
       element('div', { className: 'buttons' }, element('h2', {}, 'Luck or law?'), this.#button), this.#results);
     this.#metric.addEventListener('input', () => this.#isMetricChosen = true);
-    find('notes').before(this.box);
+    find('selection').after(this.box);
     page.onrestyle = () => this.#update();
   }
 
@@ -91,7 +91,7 @@ export class Luck {
           this.#draw();
         }
         if (seed === redrawEvery || seed === seeds) {
-          this.#histograms.scrollIntoView({ block: 'nearest' });
+          this.box.scrollIntoView({ block: 'nearest' });
         }
       }
     } catch (error) {

@@ -3,7 +3,7 @@
 import { unitFor } from '../base/axis.js';
 import { element } from '../base/dom.js';
 import { ascending, countUntil } from '../base/search.js';
-import { amount, number } from '../base/words.js';
+import { amount, number, shortNumber } from '../base/words.js';
 import { range } from '../run/recording.js';
 import { Chart, cssColor } from '../stage/charts.js';
 import { observedMetrics, writeObserved } from '../stage/observed.js';
@@ -30,6 +30,8 @@ const metrics = [
   { name: 'false_positives', label: 'False positives', write: number },
   { name: 't_last', label: 'Time of the last delivery', write: time },
   { name: 't_agree', label: 'Time until all agree', write: time },
+  { name: 'rounds', label: 'Rounds until the end', write: number },
+  { name: 'estimate', label: 'Mean estimate', write: shortNumber },
   { name: 'messages', label: 'Packets sent', write: number },
 ];
 
@@ -129,8 +131,10 @@ export function histograms(series, metric, play) {
       });
     });
     const ends = [...new Set([lowest, highest])].map((end) => element('span', {}, write(end)));
-    return element('div', { className: 'histogram side' }, element('div', { className: 'bars' }, ...bars),
+    const box = element('div', { className: 'histogram side' }, element('div', { className: 'bars' }, ...bars),
       element('p', { className: 'ends' }, ...ends), element('p', { className: 'hint' }, summary(each, metric)));
+    box.style.setProperty('--color', each.side.color); // the other side may have no histogram
+    return box;
   });
 }
 

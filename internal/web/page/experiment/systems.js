@@ -88,8 +88,11 @@ function mechanismOf(preset) {
   const { protocol, membership } = preset.settings;
   /** @type {(rows: {name: string, summary: string}[], wanted: string) => string} */
   const summaryOf = (rows, wanted) => rows.find(({ name }) => name === wanted)?.summary ?? '';
-  return detectsFailures(preset) ? `Node 8 crashes. Watch how ${summaryOf(catalog.memberships, membership)}.`
-    : `Watch the nodes ${summaryOf(catalog.protocols, protocol)}.`;
+  if (detectsFailures(preset)) {
+    return `In this system, ${summaryOf(catalog.memberships, membership)}. Node 8 crashes; watch the others find out.`;
+  }
+  return `The nodes ${summaryOf(catalog.protocols, protocol)}. The picture follows the first copy to each node; ` +
+    '"All details" adds the other packets.';
 }
 
 /**

@@ -7,7 +7,7 @@ const maxNodes = 150;
 const maxOverlayNodes = 64; // of an overlay only the eager links are drawn, so it may have more links
 const maxLinks = 450; // in a denser picture, no single link can be followed anyway
 const clearance = 1.25; // from the center of a node, in radii
-const offsets = [0, 0.8, -0.8, 1.6, -1.6, 2.4, -2.4, 3.4, -3.4]; // of the middle of a link, in radii
+const offsets = [0, 0.8, -0.8, 1.6, -1.6, 2.4, -2.4]; // of the middle of a link, in radii
 
 /** @type {WeakMap<object, Map<number, number>>} by the x of an arrangement, and by link */
 const known = new WeakMap();
@@ -20,7 +20,8 @@ const known = new WeakMap();
  */
 export function bendOf(view, a, b) {
   const { x, recording: { n, edges, overlay } } = view;
-  if (n > maxNodes || edges.length / 2 > maxLinks && !(overlay && n <= maxOverlayNodes)) {
+  const isTooDense = edges.length / 2 > maxLinks && !(overlay && n <= maxOverlayNodes);
+  if (n > maxNodes || isTooDense || view.placement.isTree) { // in a tree, a bent link could cross another
     return 0;
   }
   if (a > b) {
@@ -39,14 +40,16 @@ export function bendOf(view, a, b) {
  * @param {number} b
  * @returns {number} the smallest bend with which the link touches the fewest nodes
  */
-function leastHidden({ x, y, radius }, a, b) {
+function leastHidden(view, a, b) {
+  const { x, y, radius } = view;
   const [right, down] = [x[b] - x[a], y[b] - y[a]];
   const length = Math.hypot(right, down) || 1;
   const between = Array.from(x, (_, i) => ({
     along: ((x[i] - x[a]) * right + (y[i] - y[a]) * down) / length ** 2,
     aside: ((y[i] - y[a]) * right - (x[i] - x[a]) * down) / length,
+    reach: clearance * view.radiusOf(i),
   })).filter(({ along }, i) => i !== a && i !== b && along > 0 && along < 1);
-  const touched = offsets.map((offset) => between.filter(({ along, aside }) =>
-    Math.abs(aside - 4 * offset * radius * along * (1 - along)) < clearance * radius).length);
+  const touched = offsets.map((offset) => between.filter(({ along, aside, reach }) =>
+    Math.abs(aside - 4 * offset * radius * along * (1 - along)) < reach).length);
   return radius * offsets[touched.indexOf(Math.min(...touched))];
 }

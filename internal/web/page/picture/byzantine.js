@@ -3,7 +3,7 @@
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { countUntil } from '../base/search.js';
-import { disc, fill, stroke } from './nodes.js';
+import { disc, discs, fill, paintLabels, stroke } from './nodes.js';
 
 /** @typedef {import('../run/audience.js').Audience} Audience */
 /** @typedef {CanvasRenderingContext2D | import('../base/svg.js').SVGContext} Context */
@@ -11,6 +11,7 @@ import { disc, fill, stroke } from './nodes.js';
 /** @typedef {import('../stage/legend.js').Entry} Entry */
 
 const minShapeRadius = 3.5; // in pixels; smaller Byzantine nodes differ only in color
+const labelScale = 0.87; // their shapes have less space than a disc
 
 /**
  * The marks of the conducts: their corners around a node of radius 1, and their entries in the legend. Nodes are
@@ -39,7 +40,7 @@ export function byzantineLegend(audiences, theme) {
     entries.push({ shape: 'small-dot', color: ink.corrupt, label: 'changed text' });
   }
   if (audiences.some(({ outsiders }) => outsiders.length > 0)) {
-    entries.push({ shape: 'hollow-dot', color: themes[theme].outsider, label: 'does not subscribe' });
+    entries.push({ shape: 'dashed-ring', color: themes[theme].waitingOutline, label: 'does not subscribe' });
   }
   return entries;
 }
@@ -47,7 +48,7 @@ export function byzantineLegend(audiences, theme) {
 /**
  * paintAudience paints the nodes that drop as squares, those that corrupt as diamonds, and those that lie as
  * triangles, so that only honest nodes have the colors of deliveries. It puts a dot at the nodes that hold a
- * changed text, and dims those that do not subscribe.
+ * changed text, and gives those that do not subscribe a dashed outline.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
@@ -56,19 +57,36 @@ export function paintAudience(c, view) {
   const { x, y, radius, time, recording: { audience } } = view;
   const { background } = themes[view.theme];
   if (audience.outsiders.length > 0) {
-    c.globalAlpha = 0.65;
-    fill(c, background, () => audience.outsiders.forEach((i) => disc(c, x[i], y[i], radius * 0.84)));
-    c.globalAlpha = 1;
+    paintOutsiders(c, view);
   }
   if (audience.byzantine.size > 0) {
     paintByzantineNodes(c, view);
   }
   const changed = audience.changedAt(time);
   if (changed.length > 0) {
-    const dots = (size) => changed.forEach((i) => disc(c, x[i] + radius * 0.7, y[i] - radius * 0.7, size));
+    const shiftOf = (/** @type {number} */ node) => 0.7 * view.radiusOf(node);
+    const dots = (size) => changed.forEach((i) => disc(c, x[i] + shiftOf(i), y[i] - shiftOf(i), size));
     fill(c, background, () => dots(radius * 0.5));
     fill(c, inks[view.theme].corrupt, () => dots(Math.max(1, radius * 0.4)));
   }
+}
+
+/**
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+function paintOutsiders(c, view) {
+  const { x, y, radius, time, recording } = view;
+  const { background, waitingOutline, waitingText } = themes[view.theme];
+  const down = new Set(recording.down(time));
+  const nodes = recording.audience.outsiders.filter((node) => !down.has(node));
+
+  discs(c, view, nodes, background, (own) => own + 0.5);
+  c.setLineDash([radius * 0.35, radius * 0.35]);
+  stroke(c, waitingOutline, 1, () => nodes.forEach((i) => disc(c, x[i], y[i], 0.85 * view.radiusOf(i))));
+  c.setLineDash([]);
+  paintLabels(c, view, nodes, waitingText);
 }
 
 /** @type {WeakMap<View, {key: string, groups: Map<string, number[]>}>} */
@@ -107,36 +125,18 @@ function paintByzantineNodes(c, view) {
       nodes.forEach((i) => c.fillRect(Math.round(x[i] - side / 2), Math.round(y[i] - side / 2), side, side));
       continue;
     }
-    fill(c, themes[view.theme].background, () => nodes.forEach((i) => disc(c, x[i], y[i], radius + 0.6)));
+    discs(c, view, nodes, themes[view.theme].background, (own) => own + 0.6);
     const byHolding = Map.groupBy(nodes, (i) => time < recording.lostAt[recording.deliveryOf(i, -1, time)]);
     for (const [holds, group] of byHolding) {
       for (const name of names) {
-        const trace = () => group.forEach((i) => polygon(c, x[i], y[i], radius, marks[name].corners));
+        const trace = () => group.forEach((i) => polygon(c, x[i], y[i], view.radiusOf(i), marks[name].corners));
         fill(c, ink[`${name}${holds ? 'Fill' : 'Tint'}`], trace);
         stroke(c, ink[name], Math.max(1, radius * 0.09), trace);
       }
-      paintIDs(c, view, group, holds ? ink.first : ink[names.at(-1)]);
+      if (!recording.estimates) { // else the labels are estimates
+        paintLabels(c, view, group, holds ? ink.first : ink[names.at(-1)], undefined, labelScale);
+      }
     }
-  }
-}
-
-/**
- * @param {Context} c
- * @param {View} view
- * @param {number[]} nodes Byzantine ones, whose shapes have less space than a disc
- * @param {string} color
- * @returns {void}
- */
-function paintIDs(c, { x, y, radius, recording: { ids, n } }, nodes, color) {
-  /** @type {(id: number) => number} */
-  const sizeOf = (id) => radius * Math.min(0.85, 2 / String(id).length);
-  if (sizeOf(ids[n >> 1]) < 6.5) {
-    return; // nobody could read most of them
-  }
-  Object.assign(c, { fillStyle: color, textAlign: 'center' });
-  for (const [size, group] of Map.groupBy(nodes, (i) => sizeOf(ids[i]))) {
-    Object.assign(c, { font: `600 ${size.toFixed(1)}px system-ui, sans-serif` });
-    group.forEach((i) => c.fillText(String(ids[i]), x[i], y[i] + size * 0.36));
   }
 }
 

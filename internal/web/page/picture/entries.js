@@ -3,118 +3,87 @@
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { eagerPeersOf } from '../run/eager.js';
-import { neededOf } from '../run/parts.js';
-import { kinds, refusals } from '../run/recording.js';
 import { repairsOf } from '../run/repairs.js';
 import { byzantineLegend } from './byzantine.js';
-import { hasTree } from './links.js';
-import { looks } from './looks.js';
+import { hasEagerLinks, hasTree } from './links.js';
+import { lookOf, packetFilter } from './looks.js';
+import { focusOf } from './overlay.js';
 
 /** @typedef {import('./links.js').Recording} Recording */
+/** @typedef {import('./links.js').View} View */
+/** @typedef {import('./looks.js').Look} Look */
 /** @typedef {import('../stage/legend.js').Entry} Entry */
 
 /**
- * packetLegend names the packets, the links and the Byzantine nodes that the runs have.
- * @param {Recording[]} recordings
- * @param {string} theme
+ * packetLegend names the packets, the links and the Byzantine nodes that some pictures have at any time.
+ * @param {View[]} views
+ * @param {number} [node] the selected one
  * @returns {Entry[]}
  */
-export function packetLegend(recordings, theme) {
-  const audiences = recordings.map(({ audience }) => audience);
+export function packetLegend(views, node = -1) {
+  const [{ theme }] = views;
+  const audiences = views.map(({ recording }) => recording.audience);
   return [
-    ...copyEntries(recordings, theme), ...controlEntries(recordings, theme), ...linkEntries(recordings, theme),
+    ...packetEntries(views, node), ...views.flatMap((view) => linkEntries(view, node)),
     ...byzantineLegend(audiences, theme),
   ];
 }
 
 /**
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]} for the packets that carry a message or a part, and for lost ones
+ * @param {View[]} views
+ * @param {number} node
+ * @returns {Entry[]}
  */
-function copyEntries(recordings, theme) {
-  const ink = inks[theme];
-  const hasHues = recordings.some(({ messages }) => messages.length > 1);
-  const verbs = new Set(recordings.flatMap(({ packets }) => packets.types ?? [])
-    .filter(({ needed }) => needed).map(({ verb }) => verb));
-  /** @type {(kind: number, isPart: boolean) => boolean} */
-  const occurs = (kind, isPart) => recordings.some(({ packets }) =>
-    packets.kind.some((each, i) => each === kind && Boolean(neededOf(packets, i)) === isPart));
-  const hasCopy = (/** @type {number} */ kind) => occurs(kind, false);
-  const hasPart = (/** @type {number} */ kind) => verbs.size > 0 && occurs(kind, true);
-  /** @type {[boolean, import('./looks.js').Look, string][]} */
-  const all = [
-    [hasCopy(kinds.first), looks.first, 'first copy'],
-    [hasCopy(kinds.duplicate), looks.duplicate, 'duplicate'],
-    [hasCopy(refusals.rejected), looks.rejected, 'copy with an invalid signature'],
-    [hasCopy(refusals.ignored), looks.ignored, 'ignored copy'],
-    [verbs.size > 0, looks.part, `part (${[...verbs].sort().join(', ')})`],
-    [hasPart(refusals.ignored), looks.unusedPart, 'unused part'],
-    [hasPart(kinds.duplicate), looks.duplicatePart, 'duplicate part'],
-    [hasPart(refusals.rejected), looks.rejected, 'forged part'],
-    [hasCopy(kinds.lost) || hasPart(kinds.lost), looks.lost, 'lost packet'],
-  ];
-  const entries = all.filter(([isUsed]) => isUsed)
-    .map(([, look, label]) => ({ shape: look.shape, color: ink[hasHues && look.isCopy ? 'first' : look.ink], label }));
-  if (recordings.some(({ packets }) => packets.urgent_messages)) {
+function packetEntries(views, node) {
+  const ink = inks[views[0].theme];
+  const hasHues = views.some(({ recording }) => recording.messages.length > 1);
+  const drawn = new Set(views.flatMap((view) => [...drawnLooks(view, node)]));
+
+  /** @type {Entry[]} */
+  const entries = [...drawn].sort((a, b) => a.rank - b.rank)
+    .map(({ shape, label, isCopy, ink: own }) => ({ shape, label, color: ink[hasHues && isCopy ? 'first' : own] }));
+  if (views.some(({ recording }) => recording.packets.urgent_messages)) {
     entries.push({ shape: 'ring', color: ink.first, label: 'urgent message' });
   }
   return entries;
 }
 
 /**
- * @param {Recording[]} recordings
- * @param {string} theme
- * @returns {Entry[]} one for each shape of control packets, with their verbs
+ * @param {View} view
+ * @param {number} node
+ * @returns {Set<Look>} those of the packets that its picture has at any time
  */
-function controlEntries(recordings, theme) {
-  const types = recordings.flatMap(({ packets }) => packets.types ?? []);
-  /** @type {(role: string, label: string) => Entry} */
-  const entry = (role, label) => ({ shape: looks[role].shape, color: inks[theme][looks[role].ink], label });
-  /** @type {(role: string) => string[]} */
-  const labelOf = (role) => {
-    const verbs = new Set(types.filter((type) => type.role === role).map(({ verb }) => verb));
-    const name = { other: 'control', feedback: 'reply to a copy' }[role] ?? role;
-    return verbs.size > 0 ? [`${name} (${[...verbs].sort().join(', ')})`] : [];
-  };
-  const entries = [['announcement', 'digest'], ['request'], ['other', 'feedback']] // those in one list look alike
-    .map((roles) => entry(roles[0], roles.flatMap(labelOf).join(', '))).filter(({ label }) => label);
-  if (recordings.some(({ judged, packets }) => judged && packets.kind.includes(kinds.control))) {
-    entries.push(entry('other', 'no delivery'));
-  }
-  return entries;
+function drawnLooks({ recording, marks }, node) {
+  const { start, end } = recording.packets;
+  const isDrawn = packetFilter(recording, marks, node);
+  const repairs = marks.has('repairs') ? repairsOf(recording).packets : [];
+  const packets = [...start.keys()].filter((i) => start[i] <= recording.end && isDrawn(i));
+  return new Set([...packets, ...repairs].map((i) => lookOf(recording, i, end[i])));
 }
 
 /**
- * @param {Recording[]} recordings
- * @param {string} theme
+ * @param {View} view
+ * @param {number} node
  * @returns {Entry[]}
  */
-function linkEntries(recordings, theme) {
+function linkEntries(view, node) {
+  const { recording, marks, theme } = view;
   const ink = inks[theme];
-  const overlays = recordings.map(eagerPeersOf).filter(Boolean);
-  /** @type {Entry[]} */
-  const entries = [];
-  if (overlays.length > 0) {
-    const names = [...new Set(overlays.map(({ name }) => name))].join(', ');
-    const isDrawn = overlays.some((overlay) => overlay.isDrawn);
-    const showsLazy = overlays.some((overlay) => overlay.showsLazy);
-    const scope = (/** @type {boolean} */ isOfAll) => isOfAll ? '' : ' of the selected node';
-    entries.push(
-      { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope(isDrawn)} (${names})` },
-      { shape: 'dotted-line', color: ink.lazy, label: `lazy link${scope(showsLazy)}` });
-  }
-  if (recordings.some(hasCutLinks)) {
-    entries.push({ shape: 'dashed-line', color: themes[theme].fault, label: 'cut link' });
-  }
-  const trees = recordings.filter(hasTree);
-  if (trees.some((recording) => repairsOf(recording).deliveries.size > 0)) {
-    entries.push({ shape: 'dashed-line', color: ink.request, label: 'delivered on request' });
-  }
-  if (trees.some(({ audience }) => audience.has('drop'))) {
-    entries.push({ shape: 'thin-line', color: ink.dropLine, label: 'delivered to a dropper' });
-  }
-  return entries;
+  const overlay = eagerPeersOf(recording);
+  const hasFocus = focusOf({ ...view, chosen: node }) >= 0;
+  const hasLazyLinks = hasEagerLinks(view) && overlay.showsLazy || hasFocus && node >= 0;
+  const hasRepairs = marks.has('repairs') && repairsOf(recording).deliveries.size > 0;
+
+  /** @type {[boolean, Entry['shape'], string, string][]} */
+  const all = [
+    [hasEagerLinks(view), 'line', ink.eager, `eager link (${overlay?.name})`],
+    [hasFocus, 'line', ink.selected, `${overlay?.name} link of the ${node < 0 ? 'origin' : 'selected node'}`],
+    [hasLazyLinks, 'dotted-line', ink.lazy, 'lazy link'],
+    [hasCutLinks(recording), 'dashed-line', themes[theme].fault, 'cut link'],
+    [hasTree(recording) && hasRepairs, 'dashed-line', ink.request, 'delivered on request'],
+    [hasTree(recording) && recording.audience.has('drop'), 'thin-line', ink.dropLine, 'delivered to a dropper'],
+  ];
+  return all.filter(([isDrawn]) => isDrawn).map(([, shape, color, label]) => ({ shape, color, label }));
 }
 
 /**

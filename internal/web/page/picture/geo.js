@@ -21,6 +21,8 @@ import { fill, stroke } from './nodes.js';
 const kmPerDegree = 111.2; // of latitude
 const maxCoastScale = 90; // pixels per degree; on a larger scale the coastlines are too inexact
 const steps = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60]; // of the graticule
+// The edges of the map of the world, in degrees. It is true to scale at 50°, near which most nodes are.
+const worldMap = { west: -128, east: 156, south: -46, north: 68, narrowing: 0.64 };
 const font = '11px system-ui, sans-serif';
 
 /**
@@ -42,6 +44,26 @@ export function placeOnEarth(coordinates, edges) {
   const points = coordinates.map((at) => at && [projection.east * eastward(at[1]), -projection.north * at[0]]);
   placeBesideNeighbors(points, edges);
   return { x: points.map(([x]) => x), y: points.map(([, y]) => y), projection };
+}
+
+/**
+ * placeInWorld puts the nodes at their coordinates on a map that has all cities of --latency world.
+ * @param {number[][]} coordinates the latitude and the longitude of each node
+ * @returns {import('./view.js').Places}
+ */
+export function placeInWorld(coordinates) {
+  const { west, east, south, north, narrowing } = worldMap;
+  const scale = 10000 / (east - west);
+  const projection = { x: 0, y: 0, east: scale, north: scale / narrowing };
+  return {
+    x: coordinates.map(([, longitude]) => projection.east * longitude),
+    y: coordinates.map(([latitude]) => -projection.north * latitude),
+    projection,
+    world: {
+      left: projection.east * west, top: -projection.north * north,
+      width: projection.east * (east - west), height: projection.north * (north - south),
+    },
+  };
 }
 
 /**
@@ -91,8 +113,8 @@ function placeBesideNeighbors(points, edges) {
 }
 
 /**
- * paintEarth paints the land, the graticule and the scale bar, if the nodes are on a map. They fade while the
- * nodes leave their places for the sides of a partition.
+ * paintEarth paints the land if the nodes are on a map, and for a graph file the graticule and the scale bar. They
+ * fade while the nodes leave their places for the sides of a partition.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
@@ -104,10 +126,12 @@ export function paintEarth(c, view) {
   if (view.projection.north <= maxCoastScale) {
     paintLand(c, view);
   }
-  c.font = font;
-  c.textAlign = 'center';
-  paintGraticule(c, view);
-  paintScaleBar(c, view);
+  if (!view.world) {
+    c.font = font;
+    c.textAlign = 'center';
+    paintGraticule(c, view);
+    paintScaleBar(c, view);
+  }
   c.globalAlpha = 1;
 }
 
@@ -116,13 +140,15 @@ export function paintEarth(c, view) {
  * @param {View} view
  * @returns {void}
  */
-function paintLand(c, { projection: { x, y, east, north }, width, apart, theme }) {
+function paintLand(c, { projection: { x, y, east, north }, width, apart, theme, world }) {
   const turns = range(Math.floor(-x / east / 360) - 1, Math.ceil((width - x) / east / 360) + 2);
   const trace = () => turns.forEach((turn) => coastlines.forEach((polygon) => {
     let [longitude, latitude] = [3600 * turn, 0];
     const points = range(0, polygon.length / 2).map((i) =>
       [x + east * (longitude += polygon[2 * i]) / 10, y - north * (latitude += polygon[2 * i + 1]) / 10]);
-    if (points.some(([right]) => right > 0) && points.some(([right]) => right < width)) {
+    const middle = points.reduce((sum, [right]) => sum + right, 0) / points.length;
+    const isRepeated = world && Math.abs(middle - world.middle) > world.width / 2;
+    if (!isRepeated && points.some(([right]) => right > 0) && points.some(([right]) => right < width)) {
       c.moveTo(points.at(-1)[0], points.at(-1)[1]);
       points.forEach(([right, down]) => c.lineTo(right, down));
     }

@@ -2,8 +2,9 @@
 // The additional marks in the picture of a judged run: for lost packets, and for the states of nodes.
 import { themes } from '../base/colors.js';
 import { range } from '../run/recording.js';
-import { placeOnLink, traceLink } from './links.js';
-import { cross, disc, fill, stroke } from './nodes.js';
+import { placeOnLink, traceLink } from './curves.js';
+import { traceGlyph } from './glyphs.js';
+import { disc, fill, stroke } from './nodes.js';
 
 /** @typedef {import('./view.js').View & {recording: import('../run/judged.js').JudgedRecording}} JudgedView */
 
@@ -11,24 +12,24 @@ const maxDropMarks = 500; // more would hide the network
 const maxLossLines = 40;
 const labelHeight = 22;
 
-/** @typedef {{x: number, y: number, from: number, to: number, way: number, cause: string}} Loss its cross is at x and
+/** @typedef {{x: number, y: number, from: number, to: number, way: number, cause: string}} Loss its mark is at x and
  *   y, after a part of the way */
 /** @typedef {import('./labels.js').PlacedName} Label */
 
 /**
- * lossesOf lists the last lost packet on each link whose receiver lacks the value. Its cross is just before the
+ * lossesOf lists the last lost packet on each link whose receiver lacks the value. Its mark is just before the
  * receiver: half-way between nodes that are not neighbors, it could be taken for a mark of a third node.
  * @param {JudgedView} view
  * @returns {Loss[]} in the order of the first loss on each link
  */
 function lossesOf(view) {
-  const { x, y, time, radius, recording, recording: { n, judged, packets: { from, to, end } } } = view;
+  const { x, y, time, recording, recording: { n, judged, packets: { from, to, end } } } = view;
   const holders = new Set(view.deliveriesAfter(0).map((i) => recording.deliveries.node[i]));
   const drops = recording.dropsUntil(time).filter(({ packet }) => end[packet] <= time && !holders.has(to[packet]));
   const lasts = new Map(drops.map((drop) => [from[drop.packet] * n + to[drop.packet], drop]));
   return [...lasts.values()].slice(-maxDropMarks).map(({ packet: i, cause }) => {
     const length = Math.hypot(x[to[i]] - x[from[i]], y[to[i]] - y[from[i]]);
-    const way = Math.max(0.5, 1 - 1.7 * radius / length);
+    const way = Math.max(0.5, 1 - 1.7 * view.radiusOf(to[i]) / length);
     const [markX, markY] = placeOnLink(view, from[i], to[i], way);
     return { x: markX, y: markY, from: from[i], to: to[i], way, cause: shortCause(judged.causes[cause]) };
   });
@@ -44,24 +45,24 @@ function shortCause(fault) {
 }
 
 /**
- * paintDrops leaves a small cross before the receiver of each lost packet, while that lacks the value. A line leads
+ * paintDrops leaves a mark before the receiver of each lost packet, while that lacks the value. A line leads
  * to it from the sender.
  * @param {import('./view.js').Context} c
  * @param {JudgedView} view
  * @returns {void}
  */
 export function paintDrops(c, view) {
-  const arm = Math.max(3, Math.min(7, view.radius * 0.3));
+  const size = Math.max(4, Math.min(8, view.radius * 0.33));
   const losses = lossesOf(view);
   stroke(c, themes[view.theme].lost, Math.max(1, view.radius / 10), () =>
     losses.slice(-maxLossLines).forEach(({ from, to, way }) => traceLink(c, view, from, to, 0, way)));
-  const trace = () => losses.forEach(({ x, y }) => cross(c, x, y, arm));
-  stroke(c, themes[view.theme].background, arm * 0.55 + 3, trace);
-  stroke(c, themes[view.theme].lost, arm * 0.55, trace);
+  const trace = () => losses.forEach(({ x, y }) => traceGlyph(c, 'slashed-ring', [x, y], size));
+  fill(c, themes[view.theme].background, trace);
+  stroke(c, themes[view.theme].lost, size * 0.35, trace);
 }
 
 /**
- * paintLossLabels says at the crosses why packets were lost. Of the crosses with one cause only one gets a label:
+ * paintLossLabels says at the marks why packets were lost. Of the marks with one cause only one gets a label:
  * that at the selected node, or else the first.
  * @param {import('./view.js').Context} c
  * @param {JudgedView} view
@@ -93,12 +94,12 @@ export function paintLossLabels(c, view) {
 }
 
 /**
- * placeLabel finds the place near a cross where a label hides least.
+ * placeLabel finds the place near a mark where a label hides least.
  * @param {JudgedView} view
  * @param {Loss} loss
  * @param {{text: string, width: number}} label
  * @param {Label[]} others the labels that have a place
- * @param {Loss[]} losses all crosses
+ * @param {Loss[]} losses all of the picture
  * @returns {Label}
  */
 function placeLabel({ x, y, radius, names, width, height, reserved, chosen }, loss, label, others, losses) {
@@ -136,7 +137,7 @@ export function paintMarks(c, view) {
   const theme = themes[view.theme];
   const width = Math.max(1.2, radius * 0.12);
   const ring = (nodes, color, size) => stroke(c, color, width, () =>
-    nodes.forEach((i) => disc(c, x[i], y[i], radius * size)));
+    nodes.forEach((i) => disc(c, x[i], y[i], view.radiusOf(i) * size)));
   c.setLineDash([1.5 * width, 1.5 * width]);
   ring(view.deliveriesAfter(0).filter((i) => judged.sources[i].unknown).map((i) => deliveries.node[i]),
     theme.unknown, 1.18);

@@ -1,7 +1,8 @@
 // @ts-check
 // Failure detection at the nodes: whom each one suspects or considers dead, and how high phi is.
-import { textOn, themes } from '../base/colors.js';
+import { themes } from '../base/colors.js';
 import { disc, fill, stroke } from './nodes.js';
+import { paintTag } from './tags.js';
 
 /** @typedef {CanvasRenderingContext2D | import('../base/svg.js').SVGContext} Context */
 /** @typedef {import('./view.js').View & {recording: import('../run/recording.js').Recording}} View */
@@ -37,7 +38,8 @@ export function paintOpinions(c, view) {
     return;
   }
   const accusers = members.accusers();
-  if (view.radius >= (detection?.subjects.length <= 2 ? minRadius.few : minRadius.many)) {
+  const hasRoom = view.radius >= (detection?.subjects.length <= 2 ? minRadius.few : minRadius.many);
+  if (view.hasLabels && hasRoom) {
     accusers.forEach((node) => paintBadge(c, view, node));
   } else if (accusers.length > maxUnlayered && 'drawImage' in c) {
     layers.set(view, layers.get(view) ?? new DotLayer()).get(view).paint(c, view, accusers);
@@ -51,6 +53,21 @@ export function paintOpinions(c, view) {
     paintPauses(c, view, paused);
     detection.phi.forEach((_, node) => paintPhi(c, view, node, node === view.chosen || few.includes(node)));
     paintLocators(c, view, few);
+  }
+}
+
+/**
+ * paintSuspicions puts a ring around the nodes that others consider dead, and a dashed one around suspects.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+export function paintSuspicions(c, { x, y, radius, theme, recording: { ids, members } }) {
+  const marked = Map.groupBy(ids.keys(), (i) => members.markOf(i));
+  const width = Math.max(1, radius * 0.14);
+  for (const mark of ['suspect', 'dead']) {
+    c.setLineDash(mark === 'suspect' ? [2 * width, 2 * width] : []);
+    stroke(c, themes[theme][mark], width, () => marked.get(mark)?.forEach((i) => disc(c, x[i], y[i], radius * 1.2)));
   }
 }
 
@@ -72,29 +89,6 @@ function paintBadge(c, { x, y, radius, theme, recording: { members } }, node) {
       top += 1.4 * size;
     }
   }
-}
-
-/**
- * paintTag draws a text on a colored ground.
- * @param {Context} c
- * @param {string} text
- * @param {number} x of its middle
- * @param {number} y of its middle
- * @param {number} size of the font
- * @param {string} color
- * @param {boolean} isRound
- * @returns {void}
- */
-function paintTag(c, text, x, y, size, color, isRound) {
-  const half = 0.65 * size;
-  const reach = (0.3 * text.length + (isRound ? -0.2 : 0.2)) * size;
-  fill(c, color, () => {
-    c.rect(x - reach, y - half, 2 * reach, 2 * half);
-    (isRound ? [-reach, reach] : []).forEach((right) => disc(c, x + right, y, half));
-  });
-  const font = `600 ${size.toFixed(1)}px system-ui, sans-serif`;
-  Object.assign(c, { font, fillStyle: textOn(color), textAlign: 'center' });
-  c.fillText(text, x, y + size * 0.36);
 }
 
 /**
@@ -167,18 +161,20 @@ function paintPauses(c, { x, y, radius, theme }, nodes) {
 }
 
 /**
- * paintLocators circles and names nodes that are too small to be found.
+ * paintLocators names nodes where none has its number, and circles those that are too small to be found.
  * @param {Context} c
  * @param {View} view
  * @param {number[]} nodes
  * @returns {void}
  */
-function paintLocators(c, { x, y, radius, theme, recording: { ids } }, nodes) {
+function paintLocators(c, { x, y, radius, theme, hasLabels, recording: { ids } }, nodes) {
   const { name, background } = themes[theme];
-  for (const node of radius > 6 ? [] : nodes) {
-    stroke(c, background, 6, () => disc(c, x[node], y[node], 11));
-    stroke(c, name, 2, () => disc(c, x[node], y[node], 11));
-    paintTag(c, `Node ${ids[node]}`, x[node], y[node] + 30, 12, name, true);
+  for (const node of hasLabels ? [] : nodes) {
+    if (radius <= 6) {
+      stroke(c, background, 6, () => disc(c, x[node], y[node], 11));
+      stroke(c, name, 2, () => disc(c, x[node], y[node], 11));
+    }
+    paintTag(c, `Node ${ids[node]}`, x[node], y[node] + Math.max(30, 2 * radius + 8), 12, name, true);
   }
 }
 

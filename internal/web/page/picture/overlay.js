@@ -6,11 +6,13 @@ import { nodeText } from '../base/names.js';
 import { amount } from '../base/words.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { repairsOf } from '../run/repairs.js';
-import { dotted, paintAlike, peersOf, placeOnLink, strokeLinks, workingLinks } from './links.js';
+import { placeOnLink } from './curves.js';
+import { dotted, peersOf, strokeLinks, workingLinks } from './links.js';
 import { lookOf } from './looks.js';
-import { disc, fill, stroke } from './nodes.js';
+import { fill } from './nodes.js';
+import { paintAlike } from './packets.js';
 
-/** @typedef {import('./looks.js').Context} Context */
+/** @typedef {import('./view.js').Context} Context */
 /** @typedef {import('./links.js').Recording} Recording */
 /** @typedef {import('./links.js').View} View */
 
@@ -18,31 +20,17 @@ const maxListedPeers = 24;
 const maxLabels = 6; // of packets in flight
 
 /**
- * paintOverlay paints what belongs on top of the nodes: a ring around each eager peer of one node, and repairs.
- * @param {Context} c
- * @param {View} view
- * @returns {void}
- */
-export function paintOverlay(c, view) {
-  const { recording, time, radius, x, y } = view;
-  const peers = focusOf(view) < 0 ? [] : splitPeers(recording, focusOf(view), time).eager;
-  stroke(c, inks[view.theme].selected, Math.max(1.4, radius / 9), () =>
-    peers.forEach((peer) => disc(c, x[peer], y[peer], radius * 1.15)));
-  paintRepairs(c, view);
-}
-
-/**
- * focusOf returns the node whose eager links stand out. In a mesh there always is one, because nobody could count the
- * links of a node among those of all others.
- * @param {View} view
+ * focusOf returns the node whose eager links stand out. A picture of a mesh always has one, because nobody could count
+ * the links of a node among those of all others.
+ * @param {Pick<View, 'recording' | 'chosen' | 'marks'>} view
  * @returns {number} the selected node, or else the origin; -1 if there is none
  */
-function focusOf({ recording, chosen }) {
+export function focusOf({ recording, chosen, marks }) {
   const peers = eagerPeersOf(recording);
   if (!peers) {
     return -1;
   }
-  if (chosen < 0 && peers.isMesh && peers.isDrawn) {
+  if (chosen < 0 && marks.has('eager') && peers.isMesh && peers.isDrawn) {
     return recording.messages[0]?.origin ?? -1;
   }
   return chosen;
@@ -62,7 +50,7 @@ export function paintFocusedLinks(c, view) {
   }
   const { eager, lazy } = splitPeers(recording, node, time);
   const color = inks[view.theme].selected;
-  const width = Math.max(1.4, radius / 9);
+  const width = Math.max(1, radius / 12);
   /** @type {(peers: number[]) => number[][]} */
   const linksTo = (peers) => peers.map((peer) => [node, peer]);
   c.setLineDash(dotted(width));
@@ -80,7 +68,7 @@ export function paintFocusedLinks(c, view) {
 export function describeMesh(view, t) {
   const { recording } = view;
   const node = focusOf(view);
-  if (!eagerPeersOf(recording)?.isMesh || !eagerPeersOf(recording).isDrawn || node < 0) {
+  if (!view.marks.has('eager') || !eagerPeersOf(recording)?.isMesh || !eagerPeersOf(recording).isDrawn || node < 0) {
     return '';
   }
   const { eager, lazy } = splitPeers(recording, node, t);
@@ -93,10 +81,10 @@ export function describeMesh(view, t) {
  * @param {View} view
  * @returns {void}
  */
-function paintRepairs(c, view) {
+export function paintRepairs(c, view) {
   const { recording, time, radius, recording: { packets: { from, to, start, end, type, types, message } } } = view;
   const flying = repairsOf(recording).packets.filter((i) => start[i] <= time && time < end[i]);
-  if (flying.length > maxLabels) {
+  if (flying.length > maxLabels || !view.marks.has('repairs')) {
     return;
   }
   const width = Math.max(1.5, radius / 9);

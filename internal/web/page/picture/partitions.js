@@ -1,7 +1,8 @@
 // @ts-check
-// The sides of a partition: where their nodes stand, how they get there, and their areas in the picture.
+// The sides of a partition: where their nodes stand, how they get there, and their areas in the picture. The
+// groups of a Turán graph are shaded in the same way.
 import { themes, tintOpacity } from '../base/colors.js';
-import { fill, stroke } from './nodes.js';
+import { discs, fill, stroke } from './nodes.js';
 import { nearestGaps, pushApart } from './spacing.js';
 
 /** @typedef {import('./view.js').View} View */
@@ -173,6 +174,29 @@ export function paintAreas(c, { areas, apart, theme }) {
     stroke(c, tint, 1, trace);
   }
   c.globalAlpha = 1;
+}
+
+/**
+ * paintGroups shades the groups of a Turán graph, which the many links between them would not reveal.
+ * @param {import('./view.js').Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+export function paintGroups(c, view) {
+  if (!hasGroups(view)) {
+    return;
+  }
+  c.globalAlpha = (1 - view.apart) * tintOpacity.outline;
+  discs(c, view, [...view.x.keys()], themes[view.theme].tint, (radius) => Math.max(1.9 * radius, 7));
+  c.globalAlpha = 1;
+}
+
+/**
+ * @param {View} view
+ * @returns {boolean} whether its picture has the groups of a Turán graph
+ */
+export function hasGroups({ placement, recording }) {
+  return recording.kind === 'turan' && placement.followsGraph;
 }
 
 /**

@@ -3,7 +3,8 @@
 // draws them as curves, so that they differ from links, and lets them fade in seconds of playback.
 import { themes } from '../base/colors.js';
 import { countUntil } from '../base/search.js';
-import { cross, disc, fill, stroke } from './nodes.js';
+import { traceGlyph } from './glyphs.js';
+import { disc, fill, stroke } from './nodes.js';
 import { phiColors, stateColor } from './opinions.js';
 
 /** @typedef {CanvasRenderingContext2D | import('../base/svg.js').SVGContext} Context */
@@ -150,7 +151,8 @@ function fading({ time, recording: { pace } }, until) {
 }
 
 /**
- * paintPacket draws the way of a packet. It ends with a dot in flight, and then with an arrowhead or a cross.
+ * paintPacket draws the way of a packet. It ends with a dot in flight, and then with an arrowhead or the mark of a
+ * loss.
  * @param {Context} c
  * @param {View} view
  * @param {number} from
@@ -182,7 +184,9 @@ function paintPacket(c, view, from, to, progress, { color, width, alpha, dashes 
     c.globalAlpha = Math.min(1, 1.8 * alpha);
     fill(c, color, () => disc(c, x, y, 0.8 * size));
   } else if (isLost) {
-    stroke(c, probeColors[view.theme].unanswered, pixels, () => cross(c, x, y, 0.75 * size));
+    const trace = () => traceGlyph(c, 'slashed-ring', [x, y], size);
+    fill(c, themes[view.theme].background, trace);
+    stroke(c, probeColors[view.theme].unanswered, 0.8 * pixels, trace);
   } else {
     const [lastX, lastY] = at(0.97);
     const angle = Math.atan2(lastY - y, lastX - x);

@@ -1,17 +1,21 @@
 // Room for each node of a map.
 
-// makeRoom moves nodes that are too near to another, and returns how near they may be then. Places that
-// follow a pattern, like those of a grid or a tree, stay.
-export function makeRoom(x, y) {
-  const reach = 20000 / Math.sqrt(x.length);
-  const gaps = nearestGaps(x, y, reach);
+/**
+ * makeRoom moves nodes that are too near to another. Places that follow a pattern, like those of a grid, stay.
+ * @param {Float64Array} x
+ * @param {Float64Array} y
+ * @param {number} evenness how far apart to move them, relative to the distance of nodes that fill a square evenly
+ * @returns {number} how near they may be then
+ */
+export function makeRoom(x, y, evenness) {
+  const even = 10000 / Math.sqrt(x.length);
+  const gaps = nearestGaps(x, y, 2 * even);
   const [small, usual] = [gaps[Math.floor(x.length * 0.1)], gaps[Math.floor(x.length * 0.45)]];
-  if (small > 0.8 * usual) {
+  if (small > 0.8 * usual || small >= evenness * even) {
     return small;
   }
-  const gap = 0.4 * reach;
-  pushApart(x, y, gap);
-  return gap;
+  pushApart(x, y, evenness * even);
+  return evenness * even;
 }
 
 /**
@@ -56,7 +60,7 @@ export function pushApart(x, y, gap, box) {
 }
 
 // forNearPairs calls visit(i, j, distance) for each pair that is nearer than reach.
-function forNearPairs(x, y, reach, visit) {
+export function forNearPairs(x, y, reach, visit) {
   const order = [...x.keys()].sort((a, b) => x[a] - x[b]);
   order.forEach((i, rank) => {
     for (let k = rank + 1; k < order.length && x[order[k]] - x[i] < reach; k++) {

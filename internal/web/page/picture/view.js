@@ -9,14 +9,16 @@ import { paintAudience } from './byzantine.js';
 import { Camera } from './camera.js';
 import { paintEarth } from './geo.js';
 import { paintNames, placeNames } from './labels.js';
-import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
+import { paintBrokenLinks, paintLinks, paintOwnLinks, paintPath, paintTree } from './links.js';
 import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
-import { paintArrivals, paintHalos, paintStopped, paintSuspicions, paintWaitingNodes } from './nodes.js';
-import { paintOpinions } from './opinions.js';
-import { overlayVersion, paintFocusedLinks, paintOverlay } from './overlay.js';
-import { paintAreaLabels, paintAreas } from './partitions.js';
-import { Placement } from './placement.js';
+import { paintArrivals, paintEstimates, paintHalos, paintSpreaders, paintWaitingNodes } from './nodes.js';
+import { paintOpinions, paintSuspicions } from './opinions.js';
+import { overlayVersion, paintFocusedLinks, paintRepairs } from './overlay.js';
+import { paintPackets, visiblePackets } from './packets.js';
+import { paintAreaLabels, paintAreas, paintGroups } from './partitions.js';
+import { maxLabeled, Placement } from './placement.js';
 import { paintProbes } from './probes.js';
+import { paintNumbers, paintRings } from './tags.js';
 
 /** @typedef {CanvasRenderingContext2D | SVGContext} Context */
 
@@ -27,12 +29,22 @@ import { paintProbes } from './probes.js';
  * @property {ArrayLike<number>} y
  * @property {'rings' | 'circle'} [shape] each side of a partition gets that shape too
  * @property {import('./geo.js').Projection} [projection] if they are on a map of the Earth
+ * @property {import('./partitions.js').Box} [world] the edges of that map, if it shows the whole world
  */
+
+const minLabelRadius = 6.5; // of a node whose number can be read
 
 export class View {
   theme = 'dark';
   late = 1; // how long after a message was sent the colors for times end, in µs
   chosen = -1; // a node
+  /** @type {number[]} the nodes that the text of a lesson points at */
+  pointed = [];
+  /** @type {number[]} the nodes that a student has picked for the task of a lesson */
+  picked = [];
+  /** @type {Set<import('./selection.js').Mark>} the optional marks that the picture has */
+  marks = new Set();
+  hasLabels = false; // all nodes have their numbers or their estimates
   reserved = { width: 0, height: 0 }; // the upper left corner, which stays free; call resize after a change
   /** @type {(node: number) => void} is called with the node that somebody clicks, or -1 */
   onchoose = () => {};
@@ -44,6 +56,10 @@ export class View {
   apart = 0; // how far these have separated, from 0 to 1
   /** @type {import('./geo.js').Projection | undefined} */
   projection;
+  /** @type {{middle: number, width: number} | undefined} on a map of the world, its x and the length of 360° */
+  world;
+  /** @type {{width: number, height: number} | undefined} the size of a torus, whose outer links wrap around */
+  torus;
   #moment; // that the nodes are arranged for
 
   constructor(canvas, recording) {
@@ -54,6 +70,7 @@ export class View {
       paintLinks(c, this);
       paintEarth(c, this);
       paintAreas(c, this);
+      paintGroups(c, this);
     }, paintTree, () => [recording.members?.linkChanges, overlayVersion(recording, this.time)].join());
     this.nodes = new Layer((c) => {
       // The many links across a partition would hide its sides.
@@ -68,8 +85,9 @@ export class View {
       focus: () => this.chosen < 0 ? this.camera.middle : { x: this.x[this.chosen], y: this.y[this.chosen] },
     });
     canvas.addEventListener('pointermove', ({ offsetX, offsetY }) => {
-      const node = recording.names && this.x ? this.#nodeAt(offsetX, offsetY) : -1;
+      const node = this.x ? this.#nodeAt(offsetX, offsetY) : -1;
       canvas.title = node < 0 ? '' : `Node ${nodeText(recording, node)}`;
+      canvas.classList.toggle('over-node', node >= 0);
     });
   }
 
@@ -82,6 +100,23 @@ export class View {
     this.placement = new Placement(this.recording, places);
     this.wraps = layout === 'map' && this.recording.kind === 'torus' && !this.recording.members;
     this.#fit();
+  }
+
+  /**
+   * @param {Set<import('./selection.js').Mark>} marks
+   * @returns {void}
+   */
+  setMarks(marks) {
+    this.marks = marks;
+    this.#moment = undefined; // the next picture is painted anew
+  }
+
+  /**
+   * @param {number} node
+   * @returns {number} its radius, which is larger than the usual one if it is a hub
+   */
+  radiusOf(node) {
+    return this.radius * (this.placement.sizes?.[node] ?? 1);
   }
 
   resize() {
@@ -132,20 +167,26 @@ export class View {
     this.apart = apart;
     this.areas = areas.map(({ left, top, width, height, count }) =>
       ({ left: seenX(left), top: seenY(top), width: width * zoom, height: height * zoom, count }));
-    const { projection, box } = placement;
+    const { projection, extent } = placement;
     this.projection = projection && {
       x: seenX(projection.x), y: seenY(projection.y), east: projection.east * zoom, north: projection.north * zoom,
     };
-    const shorter = Math.min(box.width, box.height) * placement.scale * zoom;
-    this.longestLink = this.wraps && apart === 0 ? 0.6 * shorter : Infinity;
+    const isWhole = apart === 0;
+    this.world = placement.world && isWhole ? { middle: seenX(0), width: 360 * this.projection.east } : undefined;
+    this.torus = this.wraps && isWhole ? { width: extent.width * zoom, height: extent.height * zoom } : undefined;
+
+    const isInView = (/** @type {number} */ right, /** @type {number} */ node) =>
+      right > 0 && right < this.width && this.y[node] > 0 && this.y[node] < this.height;
+    const isReadable = this.radius >= minLabelRadius * (placement.world ? 2 : 1); // on a map, the names matter more
+    this.hasLabels = isReadable && this.x.filter(isInView).length <= maxLabeled;
     this.names = moment.progress === 1 ? placeNames(this) : [];
     this.links.key = this.nodes.key = null;
   }
 
   #nodeAt(x, y) {
-    const distances = Array.from(this.x, (nodeX, i) => Math.hypot(nodeX - x, this.y[i] - y));
+    const distances = Array.from(this.x, (nodeX, i) => Math.hypot(nodeX - x, this.y[i] - y) - this.radiusOf(i));
     const nearest = Math.min(...distances);
-    return nearest < Math.max(12, this.radius * 1.5) ? distances.indexOf(nearest) : -1;
+    return nearest < Math.max(16 - this.radius, this.radius * 0.5) ? distances.indexOf(nearest) : -1;
   }
 
   // deliveriesAfter leaves out the first ones, and those to nodes that lost the message again.
@@ -198,37 +239,39 @@ export class View {
     members?.go(this.time);
     paintLayer(this.links);
     paintFocusedLinks(c, this);
+    paintOwnLinks(c, this);
     if (members) {
-      paintView(c, this);
       paintSuspicions(c, this);
       paintProbes(c, this);
     }
-    // These bring nothing new, and must not hide nodes.
-    paintPackets(c, this, [kinds.control, kinds.duplicate, ...judged ? [] : [kinds.lost]]);
-    const hasNumbers = this.radius >= 8; // that a packet must not cover
-    if (hasNumbers) {
-      paintPackets(c, this, [kinds.first]);
-    }
+
+    // Packets pass below nodes. But small nodes would hide first copies, and broken links the losses of a judged run.
+    const { kind } = this.recording.packets;
+    const isOnTop = (i) => kind[i] === kinds.first && this.radius < minLabelRadius ||
+      kind[i] === kinds.lost && Boolean(judged);
+    const packets = Map.groupBy(visiblePackets(this), isOnTop);
+    paintPackets(c, this, packets.get(false) ?? []);
+
+    paintSpreaders(c, this);
     paintLayer(this.nodes);
-    paintStopped(c, this);
-    if (judged) {
-      paintPackets(c, this, [kinds.lost]); // broken links would hide them
-      paintDrops(c, this);
-    }
+    paintEstimates(c, this);
     paintAudience(c, this);
-    paintOverlay(c, this);
+    paintRepairs(c, this);
     if (members) {
       paintOpinions(c, this);
     }
-    if (!hasNumbers) {
-      paintPackets(c, this, [kinds.first]);
-    }
+    paintPackets(c, this, packets.get(true) ?? []);
     paintHalos(c, this);
+
     paintPath(c, this);
-    if (judged) {
-      paintMarks(c, this); // the path and the ring of the selected node would hide them
+    paintRings(c, this);
+    if (judged) { // the path and the ring of the selected node would hide these
+      paintDrops(c, this);
+      paintMarks(c, this);
     }
+
     paintNames(c, this);
+    paintNumbers(c, this);
     paintAreaLabels(c, this);
     if (judged) {
       paintLossLabels(c, this);

@@ -1,5 +1,6 @@
 // @ts-check
-// The moments of a run that the time bar names: faults, the steps of their detection, and full coverage.
+// The moments of a run that the time bar names: faults, the steps of their detection, full coverage, and
+// the convergence of estimates.
 
 /**
  * @typedef {object} Milestone
@@ -66,6 +67,7 @@ export function milestones({ recording, all }) {
   }
   const isAlone = !recording.detection?.lead;
   list.push({ at: all, label: 'All reached', kind: 'spread', rank: isAlone ? 1 : 5 });
+  list.push({ at: recording.estimates?.convergedAt, label: 'All within 1%', kind: 'spread', rank: 1 });
   if (recording.showsDetection) {
     list.push(...detectionMilestones(recording.detection));
   }

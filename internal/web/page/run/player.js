@@ -1,6 +1,7 @@
 // The clock: one time, in µs of the run, for all that the page shows.
 
-const secondsToPlay = 12; // whatever the run really took
+export const usualSeconds = 12;
+const quietSeconds = 1.5; // the most that the rest of a run takes in which the picture stays the same
 const restSeconds = 1.5; // at the end, before a loop begins again
 
 export class Player {
@@ -10,6 +11,8 @@ export class Player {
   /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace */
   pace;
   spreadEnd = 1; // messages take milliseconds and mending takes seconds, so each has its own pace
+  quietFrom = Infinity; // when the picture changes for the last time
+  seconds = usualSeconds; // that the spread takes to play, whatever it really took
   speed = 1;
   playing = false;
   loop = false; // playing begins again after the end
@@ -20,7 +23,9 @@ export class Player {
 
   // slowdown says how many times slower than the run the page plays it.
   get slowdown() {
-    const even = secondsToPlay * 1e6 / (this.t < this.spreadEnd ? this.spreadEnd : this.end);
+    const { t, end, spreadEnd, quietFrom } = this;
+    const usual = this.seconds * 1e6 / Math.min(t < spreadEnd ? spreadEnd : end, quietFrom);
+    const even = t >= quietFrom && end > quietFrom ? Math.min(usual, quietSeconds * 1e6 / (end - quietFrom)) : usual;
     return (this.#currentPace?.slowdown(this.t) ?? even) / this.speed;
   }
 

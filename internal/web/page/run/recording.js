@@ -4,12 +4,13 @@ import { ascending, countUntil } from '../base/search.js';
 import { withNamedColors } from '../base/value_colors.js';
 import { Audience } from './audience.js';
 import { Detection } from './detection.js';
+import { Estimates } from './estimates.js';
 import { Members } from './members.js';
 import { sharePace } from './scenes.js';
 import { States } from './states.js';
 
 const maxFlying = 2000; // packets in the picture
-const maxWaitForStops = 3; // how many times as long as the spread a run plays, to show its nodes stop
+const maxWait = 3; // how many times as long as the spread a run plays, to show its nodes stop and its packets land
 
 // What packets meant to their receivers. Control packets carry no message.
 export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
@@ -34,6 +35,8 @@ export class Recording {
   pace;
   /** @type {States | undefined} only if the protocol describes its nodes */
   states;
+  /** @type {Estimates | undefined} only if the protocol aggregates */
+  estimates;
   /** @type {{text: string, from: number, to?: number, nodes?: number[], cut?: number[]}[] | undefined} see faults.go */
   fault_spans;
   /** @type {number[]} the nodes that are absent at the start */
@@ -63,21 +66,42 @@ export class Recording {
     this.landings = Float64Array.from(end).sort();
     this.audience = new Audience(this);
     this.#sortDeliveries();
-    const last = Math.max(this.deliveries.at.at(-1) ?? 0, this.outages.at(-1)?.from ?? 0, this.#lastUnusedPart(),
-      data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
-    this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
-    this.spreadEnd = this.end; // after it, only the membership has something to show
     this.states = data.protocol_states && new States(data.protocol_states);
-    const lastStop = Math.min(this.states?.stopTimes.at(-1) ?? 0, maxWaitForStops * this.end);
-    this.end = Math.max(this.end, lastStop, data.overlay?.at?.at(-1) ?? 0);
     this.members = data.members && new Members(data.members, data.ids, data.names);
-    if (this.members) {
-      this.spreadEnd = this.deliveries.at.at(-1) || this.end;
-      this.end = Math.max(this.end, this.members.turns.at(-1) ?? 0);
-    }
+    this.estimates = data.estimates &&
+      new Estimates(withoutNulls(data.estimates), data.curves ?? [], this.audience, this.n);
     this.runEnd = data.end;
+    this.#findEnds(data);
     if (data.members?.by ?? data.members?.probes ?? data.members?.phi) {
       this.#addDetection(data.members.full_view);
+    }
+  }
+
+  /**
+   * findEnds decides how long the run plays.
+   * @param {object} data as the server sends it
+   * @returns {void}
+   */
+  #findEnds(data) {
+    const { deliveries, outages, estimates, members, runEnd } = this;
+    const lastText = (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0);
+    /** When a node last changes in the picture, other than by the optional marks. */
+    this.lastChange = Math.max(deliveries.at.at(-1) ?? 0, estimates?.moveTimes.at(-1) ?? 0, outages.at(-1)?.from ?? 0,
+      this.#lastUnusedPart(), data.conducts?.at(-1).at ?? 0, lastText);
+
+    /** After it, only the membership and the optional marks have something to show. */
+    this.spreadEnd = Math.min(runEnd, this.lastChange + this.longestFlight) || 1;
+    const latest = maxWait * this.spreadEnd;
+    const lastStop = Math.min(this.states?.stopTimes.at(-1) ?? 0, latest);
+    const lastLanding = this.landings[countUntil(this.landings, runEnd) - 1] ?? 0;
+    const lastOverlayChange = data.overlay?.at?.at(-1) ?? 0;
+    this.end = Math.max(this.spreadEnd, lastStop, lastLanding <= latest ? lastLanding : 0, lastOverlayChange);
+
+    if (estimates) {
+      this.end = runEnd || 1;
+    } else if (members) {
+      this.spreadEnd = deliveries.at.at(-1) || this.end;
+      this.end = Math.max(this.end, members.turns.at(-1) ?? 0);
     }
   }
 
@@ -87,8 +111,9 @@ export class Recording {
    */
   #addDetection(hasFullView) {
     this.detection = new Detection(this);
-    this.showsDetection = hasFullView || this.messages.length === 0;
-    if (this.messages.length === 0) {
+    const isOnlySubject = this.messages.length === 0 && !this.estimates;
+    this.showsDetection = isOnlySubject || hasFullView && !this.estimates;
+    if (isOnlySubject) {
       this.end = this.spreadEnd = Math.max(this.end, this.runEnd);
       this.members.showsLinks = !this.members.probes;
       this.members.showsAllViews = this.members.only_views;

@@ -14,8 +14,8 @@ export class States {
   /** @type {number[]} how many nodes are spreading after each change */
   #spreading = [];
   #applied = 0; // changes
-  /** @type {Set<number>} the nodes that have stopped after these */
-  #stopped = new Set();
+  /** @type {Set<number>} the nodes that are spreading after these */
+  #spreaders = new Set();
   /** @type {Map<number, Change[]>} */
   #byNode;
 
@@ -64,21 +64,17 @@ export class States {
 
   /**
    * @param {number} t
-   * @returns {Set<number>} the nodes that have stopped spreading; valid until the next call
+   * @returns {Set<number>} the nodes that are spreading a message; valid until the next call
    */
-  stoppedAt(t) {
+  spreadersAt(t) {
     const wanted = countUntil(this.#times, t);
     if (wanted < this.#applied) {
-      [this.#applied, this.#stopped] = [0, new Set()];
+      [this.#applied, this.#spreaders] = [0, new Set()];
     }
     for (; this.#applied < wanted; this.#applied++) {
-      const { node, state, stops } = this.changes[this.#applied];
-      if (stops) {
-        this.#stopped.add(node);
-      } else if (state.is_spreading || state.text === '') {
-        this.#stopped.delete(node);
-      }
+      const { node, state } = this.changes[this.#applied];
+      this.#spreaders[state.is_spreading ? 'add' : 'delete'](node);
     }
-    return this.#stopped;
+    return this.#spreaders;
   }
 }

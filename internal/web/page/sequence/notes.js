@@ -1,6 +1,6 @@
 // @ts-check
 // What happens at nodes, beside sending and receiving: their decisions, and the faults that affect them.
-import { amount } from '../base/words.js';
+import { amount, shortNumber } from '../base/words.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { faultSpans } from '../run/milestones.js';
 
@@ -93,14 +93,16 @@ function detectorNotes({ ids, detection }) {
 /**
  * @param {Recording} recording
  * @param {number} node
- * @returns {Note[]} for the changes of its state, and of its eager peers
+ * @returns {Note[]} for the changes of its state, its eager peers and its estimate
  */
 function stateNotes(recording, node) {
   const states = recording.states?.of(node).filter(({ state }) => state.text)
     .map(({ at, state }) => ({ at, text: state.text }));
   const peers = eagerPeersOf(recording)?.changesOf(node).map(({ at, peer, isEager }) =>
     ({ at, text: `${isEager ? 'adds' : 'removes'} the eager peer ${recording.ids[peer]}` }));
-  return [...peers ?? [], ...states ?? []].map((change) => ({ ...change, node, ink: 'control' }));
+  const estimates = recording.estimates?.changesOf(node)
+    .map(({ at, value }) => ({ at, text: `estimates ${shortNumber(value)}` }));
+  return [...peers ?? [], ...states ?? [], ...estimates ?? []].map((change) => ({ ...change, node, ink: 'control' }));
 }
 
 /**

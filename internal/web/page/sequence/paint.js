@@ -3,11 +3,12 @@
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { countUntil } from '../base/search.js';
-import { cross, disc, fill, stroke } from '../picture/nodes.js';
+import { traceGlyph } from '../picture/glyphs.js';
+import { disc, fill, stroke } from '../picture/nodes.js';
 import { stateColor } from '../picture/opinions.js';
 import { probeColors } from '../picture/probes.js';
 
-/** @typedef {import('../picture/looks.js').Context} Context */
+/** @typedef {import('../picture/view.js').Context} Context */
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /**
@@ -117,7 +118,7 @@ function paintLanes(c, sheet) {
   const { layout, recording, theme, height, top, now, future } = sheet;
   const { byNode, deliveries, lostAt, messages } = recording;
   const y = (/** @type {number} */ row) => Math.min(height, Math.max(0, rowY(row) - top));
-  fill(c, themes[theme].outsider, () => layout.lanes.forEach((node) => c.rect(laneX(sheet, node) - 0.5, 0, 1, height)));
+  fill(c, themes[theme].lane, () => layout.lanes.forEach((node) => c.rect(laneX(sheet, node) - 0.5, 0, 1, height)));
   for (const node of messages.length === 1 ? layout.lanes : []) {
     for (const i of (byNode.get(node) ?? []).filter((each) => future > 0 || deliveries.at[each] <= now)) {
       const at = deliveries.at[i];
@@ -195,7 +196,9 @@ function paintArrow(c, sheet, arrow, color) {
     c.lineTo(x, y);
   });
   if (arrow.loss && !isUnknown) {
-    stroke(c, themes[sheet.theme].lost, 2.4, () => cross(c, x, y, 5));
+    const trace = () => traceGlyph(c, 'slashed-ring', [x, y], 5.5);
+    fill(c, themes[sheet.theme].background, trace);
+    stroke(c, themes[sheet.theme].lost, 2, trace);
   } else if (!isUnknown) {
     const angle = Math.atan2(startY - y, startX - x);
     fill(c, color, () => {

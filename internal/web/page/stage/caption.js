@@ -1,7 +1,8 @@
 // @ts-check
 // The caption of a side: a large figure and what it counts, and the text alternative of the picture.
 import { element } from '../base/dom.js';
-import { amount, number, percent, setText } from '../base/words.js';
+import { amount, number, percent, setText, shortNumber } from '../base/words.js';
+import { marksSpreaders } from '../picture/nodes.js';
 import { describeMesh } from '../picture/overlay.js';
 import { partitionAt } from '../picture/partitions.js';
 import { memberHeadline } from './headline.js';
@@ -49,14 +50,15 @@ export class Caption {
    * @returns {void}
    */
   draw(t) {
-    const headline = memberHeadline(this.side, t);
-    const [figure, count, predicate] = headline ? [headline.figure, headline.text, ''] : coverage(this.side, t);
+    const headline = this.side.prompt ?? memberHeadline(this.side, t);
+    const describe = this.side.recording.estimates ? accuracy : coverage;
+    const [figure, count, predicate] = headline ? [headline.figure, headline.text, ''] : describe(this.side, t);
     if (this.side.data.is_cut) {
       const isAtCut = t >= this.side.recording.end;
       setText(this.outcome, isAtCut ? 'The run goes on, but is too large to show.' : '\u00a0');
       this.box.classList.add('failed');
     } else if (!this.side.data.judged) {
-      setText(this.outcome, describeMesh(this.side.view, t) || describeSpreaders(this.side.recording, t));
+      setText(this.outcome, describeMesh(this.side.view, t) || describeSpreaders(this.side.view, t));
     }
     setText(this.figure, figure);
     setText(this.count, count);
@@ -115,12 +117,38 @@ function coverage({ recording, now, data: { judged } }, t) {
 }
 
 /**
- * @param {import('../run/recording.js').Recording} recording
+ * @param {Side} side of an aggregation
  * @param {number} t
- * @returns {string} how many nodes are spreading a message; "" if the protocol does not tell
+ * @returns {string[]} the largest error of an estimate, the range of the estimates, and the true value
  */
-function describeSpreaders({ states, showsDetection, runEnd }, t) {
-  if (!states?.hasSpreaders || showsDetection) {
+function accuracy({ recording: { estimates } }, t) {
+  const values = estimates.honestAt(t);
+  const truth = estimates.truthAt(t);
+  const predicate = `The true value is ${shortNumber(truth)}`;
+  if (values.length === 0) {
+    return ['', 'No node has an estimate', predicate];
+  }
+
+  const [lowest, highest] = [Math.min(...values), Math.max(...values)];
+  const error = Math.max(truth - lowest, highest - truth);
+  const isNegligible = error < 1e-3 * (estimates.highest - estimates.lowest);
+  const [low, high] = [lowest, highest].map(shortNumber);
+  const same = values.length === 1 ? `One estimate: ${low}` : `All estimates: ${low}`;
+  return [
+    `±${isNegligible ? 0 : shortNumber(Number(error.toPrecision(2)))}`,
+    low === high ? same : `Estimates: ${low} to ${high}`,
+    predicate,
+  ];
+}
+
+/**
+ * @param {import('../picture/view.js').View} view
+ * @param {number} t
+ * @returns {string} how many nodes are spreading a message; "" if the protocol or the picture does not tell
+ */
+function describeSpreaders(view, t) {
+  const { states, runEnd } = view.recording;
+  if (!marksSpreaders(view)) {
     return '';
   }
   const count = states.spreadingAt(t);

@@ -50,7 +50,7 @@ export class Chart {
     const letter = parseFloat(getComputedStyle(document.documentElement).fontSize) * 0.8;
     const counts = (_, __, highest) => [0, Math.max(1, highest * 1.08)];
     this.plot = new uPlot({
-      ...size(), padding: [0.6 * letter, 1.8 * letter, 0, 0],
+      ...size(), padding: [0.6 * letter, (unit.name === 'rounds' ? 2.6 : 1.8) * letter, 0, 0],
       legend: { show: false }, cursor: { y: false, drag: { x: false } },
       scales: { x: { time: false }, y: { range: options.range ?? (options.isCount ? counts : undefined) } },
       axes: makeAxes(options, unit, letter),

@@ -2,6 +2,7 @@
 import { copyFrom, find } from '../base/dom.js';
 import { nodeText } from '../base/names.js';
 import { saveDiagram, savePage, savePicture } from './export.js';
+import { showLegendOfNode } from './legend.js';
 import { showLink } from './moment.js';
 import { hopsOf, stopsOf } from './stops.js';
 
@@ -18,6 +19,7 @@ export function listen(page) {
       return page.show(page.sides.map((side) => side.data), page.player.t);
     },
     'diagram click': () => toggle(page, 'diagram', 'on'),
+    'details click': () => toggle(page, 'details', 'on'),
     'theme click': () => {
       page.settings.set('theme', page.theme === 'light' ? 'dark' : 'light');
       page.takeOver(page.settings);
@@ -144,6 +146,7 @@ export function choose(page, node) {
   page.chosen = node;
   page.sides.forEach((side) => side.view.chosen = node);
   find('node').hidden = node < 0;
+  showLegendOfNode(page);
   if (node >= 0) {
     find('node').querySelector('h2').textContent = `Node ${nodeText(page.sides[0].recording, node)}`;
     const buttons = page.nodeActions(node).map(({ label, key, run, danger }) => ({

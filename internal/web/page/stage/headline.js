@@ -100,7 +100,7 @@ function describeProbing({ ids, detection: { probing } }, t) {
   return {
     probes: `Node${asker} probes node${target} and gets no answer`,
     asks: `Node${asker} asks other nodes to probe node${target}`,
-    waits: `No answer of node${target} comes through them either`,
+    waits: `Node${target} does not answer the other nodes either`,
     answered: `Node${target} answers through node${helper}, so it is not suspected`,
   }[probing.steps.findLast(({ at }) => at <= t).kind];
 }

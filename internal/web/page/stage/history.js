@@ -56,14 +56,17 @@ export class History {
     const isOfTwo = document.documentElement.matches('.two');
     const first = Math.max(0, past - (isOfTwo ? shown.pastOfTwo : shown.past));
     const title = isOfTwo ? `${side.data.title}. ` : '';
-    this.#heading.replaceChildren(title, past > 0 ? `Event ${number(past)}` : 'No event so far',
-      element('span', { className: 'later' }, past > 0 ? ` of ${number(events.length)}` : ''));
+    const withoutPast = events.length > 0 ? 'Its first event is still to come' : 'It has no events';
+    // A lesson hides what is later, because it may tell the answer.
+    this.#heading.replaceChildren(title, past > 0 ? `Event ${number(past)}` : '',
+      element('span', { className: 'later' }, past > 0 ? ` of ${number(events.length)}` : withoutPast));
     this.#list.replaceChildren(...events.slice(first, past + shown.future).map(({ at, lines }, i) => {
       const more = lines.length > maxLines ? [`and ${lines.length - maxLines + 1} more`] : [];
       const texts = [...lines.slice(0, maxLines - more.length), ...more];
       const state = { className: first + i < past ? '' : 'later', ariaCurrent: String(first + i === past - 1) };
       return element('li', { ...state, onclick: () => this.seek(at) },
-        element('b', {}, side.time(at, true)), ...texts.map((text) => element('span', {}, text)));
+        element('b', {}, `${first + i < past ? '' : 'Next: '}${side.time(at, true)}`),
+        ...texts.map((text) => element('span', {}, text)));
     }));
   }
 }

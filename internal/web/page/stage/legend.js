@@ -3,32 +3,36 @@
 import { unitFor } from '../base/axis.js';
 import { maxHues, messageColor, outlineOf, themes } from '../base/colors.js';
 import { element, find } from '../base/dom.js';
-import { shorten, withFlagHelp } from '../base/words.js';
+import { shorten, shortNumber, withFlagHelp } from '../base/words.js';
 import { packetLegend } from '../picture/entries.js';
+import { polygons } from '../picture/glyphs.js';
+import { glowOpacity, marksSpreaders } from '../picture/nodes.js';
+import { hasGroups } from '../picture/partitions.js';
 import { memberLegend } from '../picture/probes.js';
+import { isComplete, isDense } from '../picture/selection.js';
 
 /** @typedef {import('./side.js').Side} Side */
 
 /**
  * Entry is one item of the legend.
  * @typedef {object} Entry
- * @property {keyof typeof shapes} shape
+ * @property {keyof typeof shapes | keyof typeof polygons} shape
  * @property {string} color
  * @property {string} label
  */
 
 const maxLabel = 32; // characters of a message
 const maxNamed = 5; // nodes in a note
-const maxNote = 135; // characters; a longer note is among the results, where it takes no space from the picture
 
-// The SVG of each shape, from -8 to 8 in both directions. By default it is an outline.
+// The SVG of each shape that is no polygon of a packet, from -8 to 8 in both directions. By default it is an outline.
 const shapes = {
   dot: '<circle r="4" fill="currentColor"/>',
   'small-dot': '<circle r="2" fill="currentColor"/>',
   'hollow-dot': '<circle r="4"/>',
   'small-square': '<path d="M-2 -2h4v4h-4z" fill="currentColor"/>',
   disc: '<circle r="6.5" fill="currentColor"/>',
-  'thick-ring': '<circle r="5.8" stroke-width="3"/>',
+  glow: `<circle r="6" stroke-width="4" opacity="${glowOpacity}"/>`,
+  'slashed-ring': '<circle r="4.5"/><path d="M-3.2 3.2L3.2 -3.2"/>',
   ring: '<circle r="6.5"/>',
   'dashed-ring': '<circle r="6.5" stroke-dasharray="2.8 2.3"/>',
   arc: '<path d="M0 -6.5A6.5 6.5 0 1 1 -6.5 0" stroke-width="2"/>',
@@ -40,8 +44,6 @@ const shapes = {
   cross: '<path d="M-4 -4L4 4M4 -4L-4 4" stroke-width="2"/>',
   square: '<path d="M-5.5 -5.5h11v11h-11z"/>',
   diamond: '<path d="M0 -6.5L6.5 0L0 6.5L-6.5 0z"/>',
-  'solid-diamond': '<path d="M0 -4.5L4.5 0L0 4.5L-4.5 0z" fill="currentColor"/>',
-  'small-diamond': '<path d="M0 -2.5L2.5 0L0 2.5L-2.5 0z" fill="currentColor"/>',
   triangle: '<path d="M0 -6L6.5 5.5H-6.5z"/>',
   bars: '<path d="M-2.5 -5V5M2.5 -5V5" stroke-width="2.5"/>',
 };
@@ -52,15 +54,81 @@ const shapes = {
  */
 export function showLegend({ sides, theme }) {
   const recordings = sides.map((side) => side.recording);
-  const entries = [...nodeEntries(sides, theme), ...packetLegend(recordings, theme),
-    ...memberLegend(recordings, theme), ...sides.flatMap((side) => judgedEntries(side, theme))];
-  const distinct = [...new Map(entries.map((entry) => [entry.label, entry])).values()];
-  const keys = [timeScale(sides, theme), messageList(sides, theme), distinct.length > 0 && list(distinct)];
-  find('legend').replaceChildren(...keys.filter(Boolean));
-  find('notes').replaceChildren();
-  for (const text of notes(sides)) {
-    find(text.length > maxNote ? 'notes' : 'legend').append(element('p', { className: 'note' }, text));
+  const entries = distinct([...nodeEntries(sides, theme), ...packetLegend(sides.map((side) => side.view)),
+    ...memberLegend(recordings, theme), ...sides.flatMap((side) => judgedEntries(side, theme))]);
+  const keys = [
+    timeScale(sides, theme), ...estimateScales(sides, theme), messageList(sides, theme),
+    entries.length > 0 && list(entries), list([], 'at-node'),
+  ];
+  const notes = sides.map((side) => placesNote(side) || linksNote(side));
+  find('legend').replaceChildren(...keys.filter(Boolean), ...paragraphs(notes));
+
+  const hasMap = sides.some(({ places }) => places.projection);
+  const mapNote = hasMap ? 'Overlapping nodes are moved apart. Coastlines: Natural Earth.' : '';
+  find('notes').replaceChildren(...paragraphs([...runNotes(sides), mapNote]));
+}
+
+/**
+ * showLegendOfNode adds the marks that only the selected node has. They float above the legend, so that selecting a
+ * node does not move the picture.
+ * @param {import('../app.js').Page} page
+ * @returns {void}
+ */
+export function showLegendOfNode({ sides, chosen }) {
+  const views = sides.map((side) => side.view);
+  const known = new Set([...find('legend').querySelectorAll('.marks li')].map((item) => item.textContent));
+  const entries = chosen < 0 || views.length === 0 ? [] : distinct(packetLegend(views, chosen));
+  const added = entries.filter(({ label }) => !known.has(label));
+  find('legend').querySelector('.at-node')?.replaceWith(list(added, 'at-node'));
+}
+
+/**
+ * @param {Entry[]} entries
+ * @returns {Entry[]} one for each label
+ */
+function distinct(entries) {
+  return [...new Map(entries.map((entry) => [entry.label, entry])).values()];
+}
+
+/**
+ * @param {string[]} notes
+ * @returns {HTMLElement[]} one for each different note that is not empty
+ */
+function paragraphs(notes) {
+  return [...new Set(notes)].filter(Boolean).map((text) => element('p', { className: 'note' }, text));
+}
+
+/**
+ * @param {string[]} colors
+ * @param {string} theme
+ * @returns {SVGSVGElement}
+ */
+function colorBands(colors, theme) {
+  const bands = colors.map((color, i) => `<path d="M${16 * i} 1h16v10h-16z" fill="${color}"
+    stroke="${outlineOf(color, theme)}"/>`);
+  return svg(`-1 0 ${16 * colors.length + 2} 12`, bands.join(''));
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {string} theme
+ * @returns {HTMLElement[]} the color scale of the estimates, and the color of the true value
+ */
+function estimateScales(sides, theme) {
+  const all = sides.flatMap(({ recording }) => recording.estimates ?? []);
+  if (all.length === 0) {
+    return [];
   }
+
+  const ranges = all.map(({ lowest, highest, isExceeded }) =>
+    [shortNumber(lowest), `${isExceeded ? '≥ ' : ''}${shortNumber(highest)}`]);
+  const [low, high] = new Set(ranges.map(String)).size === 1 ? ranges[0] : ['too low', 'too high'];
+  const { deviations } = themes[theme];
+  return [
+    element('p', { className: 'scale' }, element('b', {}, 'Estimate'),
+      element('span', {}, low), colorBands(deviations, theme), element('span', {}, high)),
+    list([{ shape: 'disc', color: deviations[deviations.length >> 1], label: 'near the true value' }]),
+  ];
 }
 
 /**
@@ -75,18 +143,15 @@ function timeScale(sides, theme) {
   }
   const [{ view: { late }, data: { round } }] = timed;
   const { ramp } = themes[theme];
-  const bands = ramp.map((color, i) => `<path d="M${16 * i} 1h16v10h-16z" fill="${color}"
-    stroke="${outlineOf(color, theme)}"/>`);
   const isExceeded = timed.some(({ recording: { deliveries, messages } }) =>
     deliveries.at.at(-1) - messages[0].at > late);
   const { name: unit, length } = unitFor({ round }, late);
   const end = Number((late / length).toPrecision(3));
   const last = `${isExceeded ? '≥ ' : ''}${end} ${unit === 'rounds' && end === 1 ? 'round' : unit}`;
-  const scale = svg(`-1 0 ${16 * ramp.length + 2} 12`, bands.join(''));
   // late is 1 µs if only the origin gets the message, and then no time has a color of its own.
-  const parts = late > 1 ? [element('span', {}, `0 ${unit}`), scale, element('span', {}, last)]
+  const parts = late > 1 ? [element('span', {}, `0 ${unit}`), colorBands(ramp, theme), element('span', {}, last)]
     : [icon({ shape: 'dot', color: ramp[0], label: '' }), element('span', {}, `0 ${unit}`)];
-  return element('p', { className: 'scale' }, element('b', {}, 'Delivery time'), ...parts);
+  return element('p', { className: 'scale of-time' }, element('b', {}, 'Delivery time'), ...parts);
 }
 
 /**
@@ -118,15 +183,17 @@ function messageList(sides, theme) {
  * @returns {Entry[]}
  */
 function nodeEntries(sides, theme) {
-  const { waitingOutline, fault, ramp } = themes[theme];
+  const { waitingOutline, fault, glow } = themes[theme];
   /** @type {Entry[]} */
   const entries = [];
   if (sides.some(({ recording }) => recording.messages.length > 0)) {
     entries.push({ shape: 'hollow-dot', color: waitingOutline, label: 'not reached' });
   }
-  if (sides.some(({ recording: { states, finals } }) => states?.hasSpreaders && finals.length === 1)) {
-    entries.push({ shape: 'disc', color: ramp[3], label: 'spreading it' },
-      { shape: 'thick-ring', color: ramp[3], label: 'has it, but has stopped' });
+  if (sides.some(({ recording }) => recording.estimates?.honestAt(0).length < recording.audience.size)) {
+    entries.push({ shape: 'hollow-dot', color: waitingOutline, label: 'no estimate' });
+  }
+  if (sides.some(({ view }) => marksSpreaders(view))) {
+    entries.push({ shape: 'glow', color: glow, label: 'still spreading' });
   }
   if (sides.some(({ recording }) => recording.crashes.size > 0)) {
     entries.push({ shape: 'cross', color: fault, label: 'crashed' });
@@ -143,7 +210,7 @@ function judgedEntries({ data: { judged } }, theme) {
   const { lost, missing, unknown, paused } = themes[theme];
   /** @type {[boolean, Entry][]} */
   const marks = !judged ? [] : [
-    [judged.drops.length > 0, { shape: 'cross', color: lost, label: 'lost packet' }],
+    [judged.drops.length > 0, { shape: 'slashed-ring', color: lost, label: 'lost packet' }],
     [judged.missing.length > 0, { shape: 'ring', color: missing, label: 'lacks the value at the end' }],
     [judged.sources.some((source) => source.unknown),
       { shape: 'dashed-ring', color: unknown, label: 'sender unknown' }],
@@ -156,29 +223,40 @@ function judgedEntries({ data: { judged } }, theme) {
  * @param {Side[]} sides
  * @returns {string[]} what to know about the runs; a note on only one of two sides begins with its title
  */
-function notes(sides) {
+function runNotes(sides) {
   const texts = sides.map(({ data }) => withFlagHelp(data.note ?? ''));
-  const ofRuns = new Set(texts).size === 1 ? texts.slice(0, 1).map((text) => text && `Note: ${text}`)
+  return new Set(texts).size === 1 ? texts.slice(0, 1).map((text) => text && `Note: ${text}`)
     : texts.map((text, i) => text && `Note on ${sides[i].data.title}: ${text}`);
-  return [...ofRuns, ...new Set(sides.map(mapNote))].filter(Boolean);
 }
 
 /**
  * @param {Side} side
- * @returns {string} what the places of the nodes mean, or where a map of the Earth differs from the coordinates
+ * @returns {string} what the places of the nodes mean, or which nodes on a map of the Earth have no coordinates
  */
-function mapNote({ places, data: { coordinates, names, ids, messages } }) {
-  if (places.shape === 'rings' && messages) {
+function placesNote({ places, recording, data: { coordinates, names, ids } }) {
+  if (places.shape === 'rings' && recording.messages.length > 0) {
     return 'Nodes are drawn from the center outward, in the order in which they get the message.';
   }
-  if (!places.projection) {
-    return '';
-  }
-  const unplaced = [...coordinates.keys()].filter((node) => !coordinates[node]);
+
+  const unplaced = places.projection ? [...coordinates.keys()].filter((node) => !coordinates[node]) : [];
   const which = unplaced.length > maxNamed ? `${unplaced.length} nodes`
     : new Intl.ListFormat('en').format(unplaced.map((node) => names?.[node] || `node ${ids[node]}`));
-  const beside = unplaced.length > 0 ? `No coordinates for ${which}: drawn beside neighbors. ` : '';
-  return `${beside}Overlapping nodes are moved apart. Coastlines: Natural Earth.`;
+  return unplaced.length > 0 ? `No coordinates for ${which}: drawn beside neighbors.` : '';
+}
+
+/**
+ * @param {Side} side
+ * @returns {string} what the picture does not show of the links
+ */
+function linksNote({ places, recording, view }) {
+  if (hasGroups(view)) {
+    return 'Each node is a peer of all nodes outside of its shaded group.';
+  }
+  if (isComplete(recording)) {
+    return 'Each node is a peer of all others. These links are not drawn.';
+  }
+  const lacksLinks = !view.marks.has('links') && (isDense(recording) || places.world);
+  return lacksLinks ? 'Select a node to see all its links and packets.' : '';
 }
 
 /**
@@ -195,7 +273,10 @@ function list(entries, className = 'marks') {
  * @returns {SVGSVGElement}
  */
 function icon({ shape, color }) {
-  const made = svg('-8 -8 16 16', `<g fill="none" stroke="currentColor" stroke-width="1.5">${shapes[shape]}</g>`);
+  const markup = shape in polygons
+    ? `<polygon points="${polygons[shape].flat()}" transform="scale(3.4)" fill="currentColor" stroke="none"/>`
+    : shapes[shape];
+  const made = svg('-8 -8 16 16', `<g fill="none" stroke="currentColor" stroke-width="1.5">${markup}</g>`);
   made.setAttribute('color', color);
   return made;
 }

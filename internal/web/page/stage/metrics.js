@@ -25,6 +25,7 @@ const copies = new Intl.NumberFormat('en', { maximumFractionDigits: 2 }).format;
 /** @type {Record<string, Row['applies']>} */
 const has = {
   messages: ({ messages }) => messages.length > 0,
+  traffic: ({ messages, estimates }) => messages.length > 0 || estimates,
   controlPackets: ({ messages, judged, hasKeys, packets }) =>
     messages.length > 0 && !judged && !hasKeys && packets.kind.includes(kinds.control),
   copies: (recording) => has.controlPackets(recording) || recording.packets.part,
@@ -46,11 +47,11 @@ const rows = [{
   label: 'Longest path', applies: has.messages, value: longestPath,
   explanation: 'The most hops that a message took from its origin to a node',
 }, {
-  label: 'Packets sent', applies: has.messages, value: ({ now }) => number(now.sent),
+  label: 'Packets sent', applies: has.traffic, value: ({ now }) => number(now.sent),
   countsAll: true, countsParts: true,
   explanation: 'All packets that the protocol has sent so far, without those of the membership',
 }, {
-  label: 'Packets per node', applies: has.messages, countsAll: true, countsParts: true,
+  label: 'Packets per node', applies: has.traffic, countsAll: true, countsParts: true,
   value: ({ now, recording }) => (now.sent / recording.n).toFixed(2),
   explanation: 'The packets sent, divided by the number of nodes',
 }, {

@@ -1,6 +1,6 @@
 // @ts-check
 // What the page says about the selected node at a moment: how it got the message, and the state of its protocol.
-import { amount, number } from '../base/words.js';
+import { amount, number, shortNumber } from '../base/words.js';
 import { peersOf } from '../picture/links.js';
 import { describeLinks } from '../picture/overlay.js';
 import { collectionsOf } from '../run/parts.js';
@@ -34,6 +34,10 @@ function describeDelivery(side, node) {
   const last = recording.deliveryOf(node, -1, t);
   if (recording.down(t).includes(node)) {
     return recording.crashed(t).includes(node) ? 'crashed' : 'not joined yet';
+  }
+  if (recording.estimates) {
+    const estimate = recording.estimates.at(t)[node];
+    return estimate === null ? 'has no estimate' : `estimates ${shortNumber(estimate)}`;
   }
   if (last < 0) {
     return messages.length === 0 ? 'live' : t < recording.end ? 'not reached yet' : 'not reached';

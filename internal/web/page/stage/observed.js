@@ -30,10 +30,13 @@ export function observedValue(side, name) {
  * @param {Side} side
  * @returns {string} the value with its unit
  */
-export function writeObserved(value, unit, { recording }) {
+export function writeObserved(value, unit, side) {
   if (unit === 'fraction') {
     return `${digits(100 * value)}%`;
   }
-  const timeUnit = recording.round ? 'rounds' : 's';
-  return `${digits(value)} ${unit === 'time' ? timeUnit : unit}`.trim();
+  if (unit === 'time' && !side.recording.round) {
+    return side.time(value * 1e6);
+  }
+  const name = { time: 'rounds', value: '', ratio: '' }[unit] ?? unit;
+  return `${digits(value)} ${name}`.trim();
 }

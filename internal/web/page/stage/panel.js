@@ -2,8 +2,10 @@
 import { unitFor } from '../base/axis.js';
 import { maxHues, messageColor, themes } from '../base/colors.js';
 import { amount, number } from '../base/words.js';
+import { marksSpreaders } from '../picture/nodes.js';
 import { phiColors } from '../picture/opinions.js';
 import { Chart } from './charts.js';
+import { curveCharts } from './curves.js';
 import { MetricsTable } from './metrics.js';
 import { markFuture } from './track.js';
 
@@ -15,6 +17,7 @@ const points = 240; // of each curve
 export class Figures {
   /** @type {Chart[]} */
   charts = [];
+  hasTraffic = true; // there is a chart of the packets in flight
   /** @type {Chart | undefined} it follows the chosen node */
   #phiChart;
   #phiNode = -1;
@@ -40,7 +43,7 @@ export class Figures {
     this.table.show(sides);
     [...this.charts, this.#phiChart].forEach((old) => old?.remove());
     [this.#phiChart, this.#phiNode] = [undefined, -1];
-    this.charts = [...this.#messageCharts(sides), ...this.#detectionCharts(sides)];
+    this.charts = [...this.#messageCharts(sides), ...this.#detectionCharts(sides), ...this.#curveCharts(sides)];
   }
 
   /**
@@ -64,7 +67,7 @@ export class Figures {
    */
   #messageCharts(sides) {
     const spreading = sides.filter(({ recording }) => recording.messages.length > 0);
-    if (spreading.length === 0) {
+    if (spreading.length === 0 || this.#range.end <= 1) { // then no time passes
       return [];
     }
     // Detection takes so much longer that the curves of the messages would be vertical lines.
@@ -74,11 +77,23 @@ export class Figures {
     const percent = (value) => `${value}%`;
     const charts = [this.#chart(sides, 'Coverage', coverage(spreading), { range: [0, 100], format: percent }, end)];
     const { judged, packets } = sides[0].recording;
-    if (!judged || packets.kind.length > 0) {
+    if (this.hasTraffic && (!judged || packets.kind.length > 0)) {
       const flying = spreading.map((side) => lineOf(side, (t) => inFlight(side.recording, t)));
       charts.push(this.#chart(sides, 'Packets in flight', flying, { format: number, isCount: true }, end));
     }
     return charts;
+  }
+
+  /**
+   * @param {Side[]} sides
+   * @returns {Chart[]} those of the metrics that the simulator has measured over time
+   */
+  #curveCharts(sides) {
+    // Estimates go on converging long after that can be seen.
+    const lastMove = Math.max(...sides.map(({ recording }) => recording.estimates ? recording.lastChange : Infinity));
+    const estimatesEnd = Math.min(this.#range.end, 1.05 * lastMove || Infinity);
+    return curveCharts(sides).map(({ title, lines, options }) =>
+      this.#chart(sides, title, lines, options, options.range ? estimatesEnd : this.#range.end));
   }
 
   /**
@@ -195,7 +210,7 @@ function coverage(sides) {
     const lines = sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
     const color = themes[view.theme].name;
     const spreading = (t) => 100 * recording.states.spreadingAt(t) / recording.n;
-    return sides.length > 1 || !recording.states?.hasSpreaders ? lines
+    return sides.length > 1 || !marksSpreaders(view) ? lines
       : [{ ...lines[0], name: 'have it' }, { name: 'are spreading it', color, value: spreading }];
   }
   return recording.messages.slice(0, maxHues).map(({ text, color }, i) => (

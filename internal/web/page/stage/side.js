@@ -2,8 +2,9 @@
 import { ask } from '../base/backend.js';
 import { element } from '../base/dom.js';
 import { amount } from '../base/words.js';
-import { placeOnEarth } from '../picture/geo.js';
+import { placeInWorld, placeOnEarth } from '../picture/geo.js';
 import { circle, rings } from '../picture/rings.js';
+import { isComplete, isDense, packetMarks, selectMarks } from '../picture/selection.js';
 import { View } from '../picture/view.js';
 import { JudgedRecording } from '../run/judged.js';
 import { Recording } from '../run/recording.js';
@@ -14,9 +15,12 @@ import { Spread } from './spread.js';
 const maps = new Map(); // by network: two sides often have the same one, and so has the next run
 const regular = ['grid', 'torus', 'tree', 'line', 'circular', 'star', 'smallworld'];
 const maxOnCircle = 100; // nodes
+const maxOnMap = 500; // nodes of a graph that is not regular
 
 export class Side {
   color = ''; // that tells it from the other side
+  /** @type {{figure: string, text: string, hidesRun: boolean} | undefined} a task, in place of the usual caption */
+  prompt;
 
   constructor(data) {
     this.data = data;
@@ -40,9 +44,39 @@ export class Side {
     this.resized.observe(this.caption);
   }
 
-  // usualLayout is a map where one can read it: for few nodes, for regular networks, and on the Earth.
+  // usualLayout is a map on the Earth, and for a graph that is regular, or small and sparse.
   get usualLayout() {
-    return this.recording.n <= 100 || regular.includes(this.data.kind) || this.data.coordinates ? 'map' : 'rings';
+    const { recording, data: { kind, coordinates } } = this;
+    if (coordinates || regular.includes(kind)) {
+      return 'map';
+    }
+    if (isComplete(recording) || recording.members) {
+      return recording.n <= maxOnCircle ? 'map' : 'rings';
+    }
+    return recording.n <= maxOnMap && !isDense(recording) ? 'map' : 'rings';
+  }
+
+  /**
+   * chooseMarks decides what the picture has beside the nodes and the first copies.
+   * @param {boolean} isDetailed
+   * @param {string} [lessonText]
+   * @returns {void}
+   */
+  chooseMarks(isDetailed, lessonText) {
+    const isByArrival = this.layout === 'rings';
+    this.view.setMarks(selectMarks(this.recording, { isDetailed, isByArrival, lessonText }));
+  }
+
+  /** @returns {number} when the picture changes for the last time, or a little later */
+  get quietFrom() {
+    const { recording, view: { marks } } = this;
+    const hasLaterMarks = packetMarks.some((mark) => marks.has(mark)) || marks.has('spreading') && recording.states ||
+      marks.has('eager') && recording.overlay || recording.members;
+    if (hasLaterMarks && !recording.estimates) {
+      return Infinity;
+    }
+    const moves = recording.estimates?.moveTimes.length > 0 || recording.deliveries.at.at(-1) > 0;
+    return moves ? 1.05 * recording.lastChange : 0;
   }
 
   // place puts the nodes where they were before, or else where the layout wants them.
@@ -78,7 +112,7 @@ export class Side {
   draw(t) {
     this.t = t;
     this.now = this.spread.at(t);
-    this.view.draw(t);
+    this.view.draw(this.prompt?.hidesRun ? -1 : t);
     this.texts.draw(t);
     this.diagram.draw();
   }
@@ -101,7 +135,7 @@ const timeText = (t, decimals = 2) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `
 export async function mapOf(data) {
   const { kind, seed, groups, ids, edges, coordinates, members } = data;
   if (coordinates) {
-    return placeOnEarth(coordinates, edges ?? []);
+    return data.in_cities ? placeInWorld(coordinates) : placeOnEarth(coordinates, edges ?? []);
   }
   if (members?.full_view && ids.length <= maxOnCircle) {
     return circle(ids.length);

@@ -164,7 +164,7 @@ class Track {
     const lasting = spans.filter(({ kind }) => !['crash', 'absence', 'link'].includes(kind)).map(({ from, to }) =>
       `M${this.#x(from)} ${top}H${this.#x(to)}v${height}H${this.#x(from)}Z`);
     this.#addPath(lasting, { fill: 'var(--warning)', opacity: 0.16 });
-    this.#drawHistogram(recording.deliveries.at, bar, color);
+    this.#drawHistogram(recording.estimates?.moveTimes ?? recording.deliveries.at, bar, color);
     const changes = recording.showsDetection ? recording.detection.opinions : [];
     const byColor = Map.groupBy(changes.filter(({ state, before, isForgotten }) => state !== before && !isForgotten),
       ({ state }) => stateColor(state, theme));
@@ -212,7 +212,8 @@ class Track {
    */
   #drawAxis(axis) {
     const unit = unitFor(this.sides[0].recording, this.end);
-    const space = this.#width / (5.5 * parseFloat(getComputedStyle(axis).fontSize));
+    const labelWidth = unit.name === 'rounds' ? 7.5 : 5.5; // in letters, with the gap to the next one
+    const space = this.#width / (labelWidth * parseFloat(getComputedStyle(axis).fontSize));
     for (const value of ticks(this.start / unit.length, this.end / unit.length, space, unit)) {
       const [at, item] = [value * unit.length, element('span', {}, tickText(value, unit))];
       axis.append(item);
