@@ -29,6 +29,11 @@ func testLessons(t *testing.T, ctx context.Context) {
 		"conflicting writes merge": mergeWrites,
 		"a false suspicion":        restOnAFalseSuspicion,
 		"in a saved page":          takeASavedLesson,
+		"a double click":           doubleClickForTheAnswer,
+		"a task with an origin":    chooseAnOrigin,
+		"a task in a saved page":   solveASavedTask,
+		"only mentioned marks":     drawMentionedMarks,
+		"markup stays text":        writeMarkup,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := p
@@ -58,12 +63,12 @@ func takeALessonByKeyboard(p tab) {
 	first := readLessons(p, p.options)[3].Steps[0]
 	const focus = "document.activeElement.id"
 	p.open("show=lesson&lesson=4")
-	expectStep(p, "4", "Step 1 of 3")
+	expectStep(p, "4", "Step 1 of 4")
 	p.do(chromedp.Focus(chromedp.CSS("#all-lessons")))
 	assert.Equal(p, first.Titles[0], p.text(".title"))
 	require.False(p, value[bool](p, "charts.checkVisibility()"), "they would tell the answer")
 
-	p.press(kb.Tab + kb.Enter)
+	p.press(kb.Tab + kb.Tab + kb.Enter) // past the pointer at node 1
 	p.wait("gossip.player.playing && gossip.player.t > 0")
 	assert.Equal(p, "step-on", value[string](p, focus))
 	p.press(kb.End)
@@ -74,14 +79,19 @@ func takeALessonByKeyboard(p tab) {
 	assert.Equal(p, "Next", p.text("#step-on.primary"))
 
 	p.press(kb.Enter)
-	expectStep(p, "4", "Step 2 of 3")
+	expectStep(p, "4", "Step 2 of 4")
 	assert.Equal(p, "lesson-heading", value[string](p, focus))
 	p.press(kb.Tab + kb.Tab + kb.Enter + kb.End)
 	assert.Contains(p, p.text("#answers .right"), "Your answer: correct")
 	assert.False(p, value[bool](p, element(".wrong")+" !== null"))
 	p.press(kb.Enter)
-	expectStep(p, "4", "Step 3 of 3")
+	expectStep(p, "4", "Step 3 of 4")
 	p.press(kb.End + kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Enter) // past the answers, Back and the link
+	expectStep(p, "4", "Step 4 of 4")
+	p.press("nnk" + "nnnnnk" + strings.Repeat("n", 13) + "k") // the nodes 2, 5 and 13
+	finishRun(p)
+	assert.Equal(p, "Solved. Coverage: 8%", p.text("#look h3"))
+	p.click("#step-on")
 	expectStep(p, "4", "Finished")
 	assert.Contains(p, p.text("#lesson-text"), "Correct predictions: 1 of 2.")
 	p.do(chromedp.Reload())
@@ -92,8 +102,8 @@ func takeALessonByKeyboard(p tab) {
 }
 
 func takeALessonOnAPhone(p tab) {
+	p = newTab(p.TB, p.ctx, Options{}) // a reset would leave the shared tab narrow for the tests that follow
 	p.do(chromedp.EmulateViewport(390, 844))
-	defer p.do(chromedp.EmulateReset())
 	inView := func(selector string) string {
 		return fmt.Sprintf("(({ top, bottom }) => top > -1 && bottom < innerHeight + 1)(%s.getBoundingClientRect())",
 			element(selector))
@@ -102,7 +112,8 @@ func takeALessonOnAPhone(p tab) {
 	expectStep(p, "1", "Step 2 of 4")
 	assert.Equal(p, readLessons(p, p.options)[0].Steps[1].Question, p.text("#question"))
 	p.click("#answers button")
-	p.expect("%s", inView("#stage"))
+	p.expect("%s && %s", inView("#stage"), inView("#question"))
+	assert.Contains(p, p.text("#quiz-hint"), "Watch the run")
 	p.press(kb.End)
 	p.expect("%s", inView("#look .wrong h3"))
 	p.checkAccessibility()
@@ -114,6 +125,8 @@ func takeALessonOnAPhone(p tab) {
 func takeALessonFromAFile(p tab) {
 	p.prefer("dark", "no-preference")
 	p.open("show=lesson")
+	expectStep(p, "1", "Introduction 1 of 4") // a teacher's lesson is not where a beginner starts
+	p.open("show=lesson&lesson=file")
 	expectStep(p, "file", "Step 1 of 2")
 	p.expect("gossip.player.playing && gossip.player.t > 0") // a step without a question plays by itself
 	assert.Equal(p, "<b>A</b> line.", p.text("#lesson-text"))
@@ -163,15 +176,15 @@ func restOnAFalseSuspicion(p tab) {
 
 func takeASavedLesson(p tab) {
 	p.open("show=lesson&lesson=4&step=2")
-	expectStep(p, "4", "Step 2 of 3")
+	expectStep(p, "4", "Step 2 of 4")
 	p.do(chromedp.Navigate("file://" + saveRun(p)))
-	expectStep(p, "4", "Step 2 of 3")
+	expectStep(p, "4", "Step 2 of 4")
 	assert.Equal(p, readLessons(p, p.options)[3].Steps[1].Question, p.text("#question"))
 	assert.NotContains(p, shownTexts(p, ".side-row b"), "All reached", "it would tell the answer")
 	p.click("#step-on")
 	p.expect("%s", element("#answers .right"))
 	p.click("#step-on")
-	expectStep(p, "4", "Step 3 of 3")
+	expectStep(p, "4", "Step 3 of 4")
 }
 
 func mergeWrites(p tab) {
@@ -194,6 +207,8 @@ func operateLesson(p tab) {
 	p.open("show=lesson&lesson=1&step=1")
 	expectStep(p, "1", "Step 1 of 4")
 	p.click("#lesson-heading") // it takes the focus, so the audit counts it as a control
+	p.click("#question .pointer")
+	p.expect("String(gossip.sides[0].view.pointed) === '15'")
 	answerQuestion(p, isAnswered)
 	useCommonControls(p)
 	saveRun(p)
@@ -204,12 +219,14 @@ func operateLesson(p tab) {
 	p.click("#restore-run")
 	p.expect("!gossip.settings.has('fault') && !%s.checkVisibility()", element("#run-changed"))
 
+	attackTheHubs(p)
+
 	switchMode(p, "lesson")
 	readIntroduction(p)
 	p.click("#all-lessons")
 	p.checkAccessibility()
 	p.click("#lessons [value='4']")
-	expectStep(p, "4", "Step 1 of 3")
+	expectStep(p, "4", "Step 1 of 4")
 	assert.False(p, value[bool](p, isAnswered), "a new step")
 	requireSpacePlays(p)
 	p.click("#step-on") // it reads "Show the answer"

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
 )
@@ -210,16 +211,16 @@ func (m measurements) valueOf(quantity string) (value float64, hasValue bool, _ 
 // checkMeasurementName refuses a name that is neither a metric nor of the form "KEY=VALUE".
 func checkMeasurementName(name string) error {
 	name = strings.TrimPrefix(name, form.RightPrefix)
-	var metrics []string
-	for _, metric := range sim.Metrics() {
-		metrics = append(metrics, metric.Name)
-	}
 	isWrittenValue := strings.Contains(name, "=")
-	if isWrittenValue || slices.Contains(metrics, name) {
+	isMetric := slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name })
+	if isWrittenValue || isMetric {
 		return nil
 	}
+	return unknownMetric(name)
+}
 
-	hint := text.Suggest(name, metrics, "see gossip help simulate-metrics")
+func unknownMetric(name string) error {
+	hint := text.Suggest(name, scenario.MetricNames(sim.Metrics()), "see gossip help simulate-metrics")
 	return problem.Usagef("unknown metric %q", name).WithHint(hint)
 }
 

@@ -133,11 +133,12 @@ func checkUTF8(path, content string) error {
 // completeSettings rewrites the settings of a step as the page needs them. It returns the settings of each side, that
 // is, of each of the one or two runs that the step shows. dir is the directory of the lesson file.
 func (s *lessonStep) completeSettings(dir string) ([]url.Values, error) {
-	settings, err := readLessonSettings(s.Settings, dir)
+	settings, err := readSettings(s.Settings, dir)
 	if err != nil {
 		return nil, problem.Wrap(err, "settings")
 	}
 
+	AddPageDefaults(settings)
 	s.Settings = settings.Encode()
 	sides := form.Sides(settings)
 	if len(s.Titles) > 0 && len(s.Titles) != len(sides) {
@@ -154,8 +155,17 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	if err != nil {
 		return err
 	}
-	if err := tryRuns(ctx, sides, recorder); err != nil {
+	largest, err := tryRuns(ctx, sides, recorder)
+	if err != nil {
 		return err
+	}
+	if err := s.checkPointers(largest); err != nil {
+		return err
+	}
+	if s.hasTask() { // its facts are those of the solution
+		if sides, err = s.checkSolution(ctx, largest, recorder); err != nil {
+			return err
+		}
 	}
 
 	if !s.hasConditions() {
@@ -168,8 +178,9 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	return s.checkConditions(shown)
 }
 
-// tryRuns makes the runs of a step as the page will request them.
-func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) error {
+// tryRuns makes the runs of a step as the page will request them. It returns the run with the most nodes.
+func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) (
+	largest *recording.Recording, _ error) {
 	var hasRounds []bool // for each side, whether its time is measured in rounds
 	for i, side := range sides {
 		run, err := recorder.Run(ctx, side)
@@ -182,14 +193,18 @@ func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorde
 			if i > 0 {
 				where = "settings of the second side"
 			}
-			return problem.Wrap(err, "%s", where)
+			return nil, problem.Wrap(err, "%s", where)
+		}
+
+		if largest == nil || len(run.IDs) > len(largest.IDs) {
+			largest = run
 		}
 		hasRounds = append(hasRounds, run.Round > 0)
 	}
 
 	if len(hasRounds) == 2 && hasRounds[0] != hasRounds[1] {
-		return problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
+		return nil, problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
 			WithHint("set synchronous on both sides or on neither")
 	}
-	return nil
+	return largest, nil
 }

@@ -143,8 +143,9 @@ func TestLessonSettingsAreEasyToWrite(t *testing.T) {
 		"\n  topology = tree 2\n  fault = crash 50% at 1ms\n",
 		"http://127.0.0.1:8080/?token=SECRET&show=simulation&theme=light&at=5&" + want + "#x",
 	} {
-		settings, err := readLessonSettings(written, "")
+		settings, err := readSettings(written, "")
 		require.NoError(t, err, written)
+		AddPageDefaults(settings)
 		assert.Equal(t, want, settings.Encode(), written)
 	}
 }

@@ -27,10 +27,11 @@ type tomlKey struct {
 }
 
 const (
-	tomlString  = "a string"
-	tomlInteger = "an integer"
-	tomlStrings = "an array of strings"
-	tomlTables  = "an array of tables"
+	tomlString   = "a string"
+	tomlInteger  = "an integer"
+	tomlStrings  = "an array of strings"
+	tomlIntegers = "an array of integers"
+	tomlTables   = "an array of tables"
 )
 
 var answerKeys = map[string]tomlKey{
@@ -54,6 +55,10 @@ var stepKeys = map[string]tomlKey{
 	"right": {kind: tomlInteger, example: "right = 1"},
 	"look":  {kind: tomlString, example: `look = "The message travels in both directions."`},
 	"facts": {kind: tomlStrings, example: `facts = ["coverage = 1"]`},
+
+	"click":    {kind: tomlString, example: `click = "fault=crash {nodes} at 0s", or click = "from={nodes}"`},
+	"goal":     {kind: tomlString, example: `goal = "lowest coverage"`},
+	"solution": {kind: tomlIntegers, example: "solution = [3, 7]"},
 }
 
 var lessonKeys = map[string]tomlKey{
@@ -89,7 +94,8 @@ func parseLesson(path, content string) (Lesson, error) {
 	}
 	nameSteps(l.Intro, lessonKeys["intro"].item)
 	nameSteps(l.Steps, lessonKeys["steps"].item)
-	return l, l.checkForm(path)
+	err = l.checkForm(path)
+	return l, err
 }
 
 // nameSteps gives each step its name for errors, such as "step 2".
@@ -149,6 +155,8 @@ func hasKind(value any, kind string) (ok bool) {
 		_, ok = value.(int64)
 	case tomlStrings:
 		_, ok = arrayOf[string](value)
+	case tomlIntegers:
+		_, ok = arrayOf[int64](value)
 	case tomlTables:
 		_, ok = arrayOf[map[string]any](value)
 	}
@@ -191,10 +199,13 @@ func (l *Lesson) checkForm(path string) error {
 	return nil
 }
 
-// checkForm refuses a step that lacks a required key. A step needs either a question with answers, or a text.
+// checkForm refuses a step that lacks a required key. A step needs a task, a question with answers, or a text.
 func (s *lessonStep) checkForm() error {
 	if isBlank(s.Settings) {
 		return missingKey("settings", stepKeys)
+	}
+	if s.hasTask() {
+		return s.readTask()
 	}
 	if !isBlank(s.Question) {
 		return s.checkAnswers()

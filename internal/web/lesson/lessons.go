@@ -31,7 +31,8 @@ type Lesson struct {
 	Conclusion string       `json:"conclusion,omitempty"`
 }
 
-// lessonStep shows a run. If it has a question, students predict the result before they watch.
+// lessonStep shows a run. If it has a question, students predict the result or pick nodes before they
+// watch.
 type lessonStep struct {
 	Heading  string   `json:"heading,omitempty"`
 	Text     string   `json:"text"`
@@ -43,6 +44,12 @@ type lessonStep struct {
 	Right    int            `json:"right,omitempty"` // the number of the right answer, counted from 1
 	Look     string         `json:"look,omitempty"`  // the explanation that is shown after the run
 	Facts    []string       `json:"facts"`           // conditions that verify the numbers in the texts
+
+	// A task takes the place of Answers: students pick nodes in the picture, as many as Solution has.
+	Click    string  `json:"click,omitempty"` // the settings that the picks add, as a URL query with nodesPlaceholder
+	Goal     string  `json:"goal,omitempty"`  // such as "lowest coverage"
+	Solution []int   `json:"solution,omitempty"`
+	Target   *target `json:"target,omitempty" toml:"-"` // the parsed Goal
 
 	name string // the name of the step in errors, such as "step 2"
 }

@@ -1,13 +1,17 @@
 package lesson
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/web/form"
+	"gossip/internal/web/recording"
 )
 
 // readLessons returns the lessons as the page gets them.
@@ -29,8 +33,11 @@ func TestLessonsTellTheTruth(t *testing.T) {
 			for _, step := range lesson.allSteps() {
 				settings := ParseQuery(step.Settings)
 				require.True(t, settings.Has("seed"), "each student must see the same: %s", step.Settings)
+				if step.hasTask() {
+					settings = step.withPicks(step.Solution)
+				}
 				runs := 20
-				if step.Question == "" {
+				if len(step.Answers) == 0 {
 					runs = 1
 				}
 				shown, mean, err := measure(t.Context(), form.Sides(settings), runs)
@@ -42,9 +49,41 @@ func TestLessonsTellTheTruth(t *testing.T) {
 	}
 }
 
+// TestSolutionsAreTheBest compares the solution of each task with all choices that differ from it in one node.
+func TestSolutionsAreTheBest(t *testing.T) {
+	for _, lesson := range readLessons(t, nil) {
+		for _, step := range lesson.allSteps() {
+			if !step.hasTask() {
+				continue
+			}
+			require.NoError(t, step.prepare(t.Context(), "", recording.Recorder{}), step.Heading)
+			require.True(t, step.Target.IsLowest, "this test knows no other goal")
+
+			result := func(picks []int) float64 {
+				outcome, err := recording.Recorder{}.Measure(t.Context(), step.withPicks(picks))
+				require.NoError(t, err)
+				return outcome.Metrics[step.Target.Metric]
+			}
+			best := result(step.Solution)
+			settings := ParseQuery(step.Settings)
+			n, _ := strconv.Atoi(settings.Get("num-nodes"))
+			for id := 1; id <= n; id++ {
+				isOrigin := step.Target.Metric == "coverage" && strconv.Itoa(id) == cmp.Or(settings.Get("from"), "1")
+				if isOrigin || slices.Contains(step.Solution, id) {
+					continue
+				}
+				for i := range step.Solution {
+					picks := slices.Replace(slices.Clone(step.Solution), i, i+1, id)
+					assert.Greater(t, result(picks), best, "%s: %v", step.Heading, picks)
+				}
+			}
+		}
+	}
+}
+
 // TestBuiltInLessonsAreComplete requires what a user's lesson may omit.
 func TestBuiltInLessonsAreComplete(t *testing.T) {
-	// Phones stack the sides, and colors depend on the theme.
+	// A side has a title, and colors depend on the theme.
 	placeOrColor := regexp.MustCompile(`(?i)\b(left|right|orange|gray|red|blue|green|yellow)\b`)
 	for _, lesson := range readLessons(t, nil) {
 		assert.NotEmpty(t, lesson.Summary, lesson.Title)
@@ -66,7 +105,7 @@ func TestBuiltInLessonsAreComplete(t *testing.T) {
 func TestThePageGetsTheLessonsInOrder(t *testing.T) {
 	lessons := readLessons(t, nil)
 	require.Len(t, lessons, Count())
-	assert.Equal(t, "When does node 16, the last one, receive the message?", lessons[0].Steps[0].Question)
+	assert.Equal(t, "When does [node 16](node:16), the last one, receive the message?", lessons[0].Steps[0].Question)
 	assert.Equal(t, "Rumor or certainty", lessons[5].Title)
 	assert.Equal(t, "Two writes, one key", lessons[6].Title)
 	assert.Equal(t, "7", lessons[6].ID)

@@ -19,13 +19,15 @@ import (
 )
 
 // pageOnlyNames are the query parameters in a URL of the page that do not describe a run.
-var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at", "node", "diagram"}
+var pageOnlyNames = []string{
+	"token", "show", "lesson", "step", "picks", "theme", "projector", "keys", "at", "node", "diagram", "details",
+}
 
 var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 
-// readLessonSettings reads the settings of a step, and completes them. Paths become absolute; dir is the
-// directory of the lesson file, with its final separator.
-func readLessonSettings(written, dir string) (url.Values, error) {
+// readSettings reads and checks the settings of a step or of its task. Paths become absolute; dir is the directory of
+// the lesson file, with its final separator.
+func readSettings(written, dir string) (url.Values, error) {
 	settings := ParseQuery(written)
 	known := scenario.Simulation()
 	for name, values := range settings {
@@ -46,8 +48,6 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 			values[i] = withAbsolutePath(known.Flag(flag), value, dir) // Flag returns nil for the topology
 		}
 	}
-
-	AddPageDefaults(settings)
 	return settings, nil
 }
 

@@ -1,10 +1,15 @@
 // @ts-check
-// Lessons: each step explains a run, or lets students predict it, watch it, and compare. The server has the texts.
+// Lessons: each step explains a run, or lets students predict it or act in it, watch it, and compare. The server has
+// the texts.
 import { saved } from '../base/backend.js';
 import { element, find, fromHTML } from '../base/dom.js';
 import { looksOf } from '../experiment/settings.js';
-import { paragraphs, Quiz } from './quiz.js';
+import { listenToPointers, showPointers } from './pointers.js';
+import { Quiz } from './quiz.js';
+import { isOwn, overviewItem, screensOf, showFailure, showOverview } from './screens.js';
 import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
+import { settingsWith, Task } from './task.js';
+import { paragraphs } from './text.js';
 
 /**
  * @typedef {import('../app.js').Page} Page
@@ -18,6 +23,9 @@ import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
  * @property {{text: string, why?: string}[]} [answers]
  * @property {number} [right] counted from 1
  * @property {string} [look]
+ * @property {string} [click] the settings that a task adds, with {nodes} for those that the student picks
+ * @property {number[]} [solution] of the task
+ * @property {{metric: string, label: string, unit: string, is_lowest: boolean}} [target] its goal
  *
  * @typedef {object} Lesson
  * @property {string} id
@@ -35,8 +43,6 @@ import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
  * @property {string} label
  */
 
-const isOwn = (/** @type {Lesson | undefined} */ lesson) => lesson && !/^\d+$/.test(lesson.id); // a user wrote it
-const isStacked = matchMedia('(max-width: 760px)'); // as in layout.css
 const root = document.documentElement;
 
 const markup = `
@@ -54,7 +60,7 @@ const markup = `
     <div id="lesson-text"></div>
     <div id="quiz" role="group" aria-labelledby="question">
       <h3 id="question"></h3><div id="answers"></div>
-      <p class="hint">Choose an answer, and the run will show whether it is correct.</p>
+      <p id="quiz-hint" class="hint" role="status"></p>
     </div>
   </div>
   <div id="look" class="lesson" role="status"></div>
@@ -80,24 +86,11 @@ export async function showLesson(page) {
   page.panel.append(fromHTML(markup));
   find('selection').prepend(element('button', { id: 'close-node', onclick: () => page.choose(-1) }, 'Close'));
   const { settings } = page;
-  const faults = settings.has('at') ? settings.getAll('fault') : []; // a link to a moment needs the same run
-  await new Lessons(page, lessons).open(settings.get('lesson'), settings.get('step'), faults);
+  const moment = settings.has('at') ? settings : undefined; // a link to a moment needs the same run
+  await new Lessons(page, lessons).open(settings.get('lesson'), settings.get('step'), moment);
   if (/\.toml$/i.test(settings.get('lesson')) && !lessons.some(({ id }) => id === settings.get('lesson'))) {
     page.fail(new Error(`There is no lesson ${settings.get('lesson')}. A site lists its own in my-lessons/index.txt.`));
   }
-}
-
-/**
- * showFailure keeps an error in view, so that the author of a lesson can read it while editing the file.
- * @param {Page} page
- * @param {Error & {hint?: string}} error
- * @returns {void}
- */
-function showFailure(page, { message, hint }) {
-  root.dataset.screen = 'failure';
-  page.panel.append(element('div', { id: 'lesson-failure', className: 'lesson', role: 'alert' },
-    element('h2', {}, 'The lesson cannot be shown'), element('p', {}, message),
-    hint ? element('p', {}, `Hint: ${hint}`) : '', element('p', {}, 'Correct this, and reload the page.')));
 }
 
 class Lessons {
@@ -105,7 +98,9 @@ class Lessons {
   screen;
   /** @type {Quiz | undefined} */
   quiz;
-  faults = ''; // of the run as the step has it
+  /** @type {Task | undefined} */
+  task;
+  faults = ''; // of the run as the step and its task have it
 
   /**
    * @param {Page} page
@@ -113,22 +108,28 @@ class Lessons {
    */
   constructor(page, lessons) {
     this.page = page;
-    this.lessons = lessons.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+    this.lessons = lessons;
     this.screens = this.lessons.flatMap(screensOf);
-    // Where the picture is below the text, a run must not play before the reader gets there.
-    this.whenVisible = new IntersectionObserver((entries) => {
-      if (entries.at(-1).intersectionRatio >= 0.6) {
-        this.whenVisible.disconnect();
-        page.autoplay();
-      }
-    }, { threshold: 0.6 });
     find('lessons').append(...this.lessons.map((lesson) => overviewItem(lesson, () => this.open(lesson.id))));
     find('all-lessons').onclick = () => showOverview(Boolean(find('lessons').hidden));
     find('step-back').onclick = () => this.show(this.neighbor(-1));
-    find('step-on').onclick = () => this.goOn();
+    let hasAsked = false; // at the last click
+    find('step-on').onclick = ({ detail }) => {
+      const wouldSkipAnswer = hasAsked && detail > 1; // a double click
+      hasAsked = this.isAsking;
+      return wouldSkipAnswer || this.goOn();
+    };
     find('restore-run').onclick = () => this.show(this.screen);
     page.onframe = () => this.follow();
-    page.onrestyle = () => this.linkExperiment();
+    page.onrestyle = () => {
+      this.linkExperiment();
+      this.task?.showPicks();
+      showPointers(page);
+    };
+    const usualActions = page.nodeActions;
+    page.nodeActions = (node) => this.task?.phase === 'picking'
+      ? [{ label: 'Choose this node', key: 'k', run: () => this.task.pick(node) }] : usualActions(node);
+    listenToPointers(page);
     page.contentToSave = () => lessonToSave(page, this.screen);
     find('save-page').textContent = 'The whole lesson as a page (HTML)';
   }
@@ -137,13 +138,13 @@ class Lessons {
    * open shows a step, or else the start of its lesson, or else the start of the first lesson.
    * @param {string | null} lesson
    * @param {string | null} [step]
-   * @param {string[]} [faults] see show
+   * @param {URLSearchParams} [moment] see show
    * @returns {Promise<void>}
    */
-  open(lesson, step, faults = []) {
+  open(lesson, step, moment) {
     const own = this.screens.filter((screen) => screen.lesson.id === lesson);
     const screen = own.find(({ id }) => id === step);
-    return screen ? this.show(screen, faults) : this.show(own[0] ?? this.screens[0]);
+    return screen ? this.show(screen, moment) : this.show(own[0] ?? this.screens[0]);
   }
 
   /**
@@ -160,50 +161,98 @@ class Lessons {
    * @returns {Promise<void>}
    */
   async goOn() {
-    if (this.quiz && !this.quiz.revealed) {
-      this.page.player.go(this.page.player.end);
-    } else {
+    if (!this.isAsking) {
       await this.show(this.neighbor(1));
+    } else if (this.task) {
+      await this.task.solve();
+    } else {
+      this.page.player.go(this.page.player.end);
     }
+  }
+
+  /** @returns {boolean} whether the step has a question or a task whose answer is still to come */
+  get isAsking() {
+    return (this.quiz ?? this.task)?.revealed === false;
   }
 
   /**
    * show loads the runs of a screen, and then shows its text.
    * @param {Screen} screen
-   * @param {string[]} [faults] replace those of the step, unless there are none
+   * @param {URLSearchParams} [moment] a link whose faults or picks replace those of the step
    * @returns {Promise<void>}
    */
-  async show(screen, faults = []) {
+  async show(screen, moment) {
     const { page } = this;
-    const { lesson, step, kind, id } = screen;
-    this.whenVisible.disconnect();
-    page.player.pause();
-    page.choose(-1);
-    const settings = new URLSearchParams([['show', 'lesson'], ['lesson', lesson.id], ['step', id],
-      ...new URLSearchParams(step.settings)]);
-    const ownFaults = String(settings.getAll('fault'));
-    faults.forEach((fault, i) => settings[i === 0 ? 'set' : 'append']('fault', fault));
-    looksOf(page.settings).forEach(([name, value]) => settings.set(name, value));
-    if (!await page.load(settings, 0, { titles: step.titles })) {
+    const { step, kind } = screen;
+    const hasTask = kind !== 'end' && Boolean(step.click);
+    const picks = kind === 'end' ? step.solution : [];
+    this.task?.remove();
+    this.task = undefined;
+    if (!await this.load(screen, picks ?? [], hasTask ? [] : moment?.getAll('fault'))) {
       return;
     }
+
     const isFirst = !this.screen;
-    const asks = kind !== 'end' && Boolean(step.question);
     this.screen = screen;
-    this.faults = ownFaults;
-    this.quiz = asks ? new Quiz(step, () => this.watch()) : undefined;
+    this.quiz = kind !== 'end' && step.answers ? new Quiz(step, () => this.watch()) : undefined;
     root.dataset.screen = kind;
-    root.classList.toggle('predicting', asks);
     this.showText();
-    this.showActions();
+    if (hasTask) {
+      this.task = new Task(page, step, { load: (nodes) => this.load(screen, nodes), onchange: () => this.update() });
+    }
+    find('quiz').hidden = !this.isAsking;
+    this.update();
     page.player.go(kind === 'end' ? page.player.end : 0);
-    if (kind !== 'end' && !asks) {
-      this.whenVisible.observe(find('stage'));
+
+    const linkedPicks = moment?.get('picks')?.split(',').map(Number);
+    if (hasTask && linkedPicks?.length === step.solution.length) {
+      await this.task.run(linkedPicks, false);
+    } else if (kind !== 'end' && !this.isAsking) {
+      page.autoplay();
     }
     if (!isFirst) {
       find('lesson-heading').focus({ preventScroll: true });
       [page.panel, page.panel.parentElement, window].forEach((scroller) => scroller.scrollTo(0, 0));
     }
+  }
+
+  /**
+   * load shows the runs of a screen.
+   * @param {Screen} screen
+   * @param {number[]} picks the nodes for its task, or none
+   * @param {string[]} [faults] replace those of the step, unless there are none
+   * @returns {Promise<boolean | undefined>} whether that worked
+   */
+  load({ lesson, step, id }, picks, faults = []) {
+    const { page } = this;
+    page.player.pause();
+    page.choose(-1);
+
+    const settings = new URLSearchParams([['show', 'lesson'], ['lesson', lesson.id], ['step', id],
+      ...picks.length > 0 ? [['picks', picks.join(',')]] : [], ...settingsWith(step, picks)]);
+    const ownFaults = String(settings.getAll('fault'));
+    faults.forEach((fault, i) => settings[i === 0 ? 'set' : 'append']('fault', fault));
+    looksOf(page.settings).forEach(([name, value]) => settings.set(name, value));
+
+    page.onload = () => {
+      this.faults = ownFaults;
+      page.lessonText = textOf(step, id === 'end');
+    };
+    // The places by arrival would change with the picks.
+    return page.load(settings, 0, { titles: step.titles, layout: step.click ? 'map' : '' });
+  }
+
+  /**
+   * update shows what depends on whether the answer is known: the buttons, the marks, the pointers and the charts.
+   * @returns {void}
+   */
+  update() {
+    const { page, isAsking } = this;
+    const isHidingResult = this.task ? this.task.phase !== 'missed' && isAsking : isAsking;
+    root.classList.toggle('predicting', isHidingResult);
+    page.lessonText = textOf(this.screen.step, !isAsking);
+    this.showActions();
+    page.restyle();
   }
 
   /** @returns {void} */
@@ -218,7 +267,6 @@ class Lessons {
     find('step').textContent = label;
     find('lesson-heading').textContent = heading;
     find('lesson-text').replaceChildren(...kind === 'end' ? this.ending() : paragraphs(step.text));
-    find('quiz').hidden = !this.quiz;
     find('look').replaceChildren();
     find('lessons').querySelectorAll('button').forEach((button) => {
       button.ariaCurrent = button.value === lesson.id ? 'true' : null;
@@ -242,18 +290,19 @@ class Lessons {
 
   /** @returns {void} */
   showActions() {
-    const isPredicting = Boolean(this.quiz && !this.quiz.revealed);
+    const { isAsking } = this;
     const next = this.neighbor(1);
     const isEnd = this.screen.kind === 'end';
     const label = isEnd ? 'Next lesson' : next.kind === 'end' ? 'Finish' : 'Next';
+    const askingLabel = this.task?.phase === 'watching' ? 'Skip to the result' : 'Show the answer';
     find('step-back').hidden = !this.neighbor(-1);
     Object.assign(find('step-on'), {
       hidden: !next,
-      textContent: isPredicting ? 'Show the answer' : label,
-      className: isPredicting ? '' : 'primary',
+      textContent: isAsking ? askingLabel : label,
+      className: isAsking ? '' : 'primary',
     });
     Object.assign(find('try-it'), {
-      hidden: isPredicting || this.screen.kind === 'intro' || Boolean(saved),
+      hidden: isAsking || this.screen.kind === 'intro' || Boolean(saved),
       className: isEnd ? `button ${next ? '' : 'primary'}` : '',
     });
     this.linkExperiment();
@@ -264,7 +313,8 @@ class Lessons {
    * @returns {void}
    */
   linkExperiment() {
-    const settings = new URLSearchParams(`show=simulation&${this.screen?.step.settings ?? ''}`);
+    const picks = this.page.settings.get('picks')?.split(',').map(Number) ?? [];
+    const settings = new URLSearchParams(`show=simulation&${this.screen ? settingsWith(this.screen.step, picks) : ''}`);
     looksOf(this.page.settings).forEach(([name, value]) => settings.set(name, value));
     settings.delete('projector'); // it would hide the controls
     find('try-it').setAttribute('href', `?${settings}`);
@@ -280,9 +330,6 @@ class Lessons {
     if (document.activeElement.matches('#answers :focus-visible')) {
       find('step-on').focus({ preventScroll: true });
     }
-    if (isStacked.matches) {
-      find('stage').scrollIntoView();
-    }
   }
 
   /**
@@ -296,10 +343,14 @@ class Lessons {
       return; // another screen is loading
     }
     find('run-changed').toggleAttribute('hidden', String(page.settings.getAll('fault')) === this.faults);
+    const { t, end } = page.player;
+    if (this.task?.phase === 'watching' && t >= end) {
+      this.task.conclude();
+      scrollToResult();
+    }
     if (!quiz || quiz.revealed) {
       return;
     }
-    const { t, end } = page.player;
     const { messages } = page.sides[0].recording; // a value that arises later, such as a sum, may be the answer
     find('legend').querySelectorAll('.values li')
       .forEach((item, i) => item.classList.toggle('later', messages[i]?.at > t));
@@ -315,50 +366,27 @@ class Lessons {
     if (quiz.chosen >= 0) {
       notePrediction(this.screen.lesson, quiz.step, quiz.isCorrect);
     }
-    root.classList.remove('predicting');
+    this.update();
+
     // A false accusation is taken back before the end, whose picture would hide it.
     const mistakes = page.sides.filter(({ recording }) => recording.showsDetection)
       .flatMap(({ recording }) => recording.detection.worstMistake() ?? []);
     page.player.playing &&= mistakes.length === 0;
     page.player.go(mistakes[0] ?? page.player.t);
-    this.showActions();
-    // On a phone, scrolling to the whole explanation would push the result out of view.
-    (isStacked.matches ? find('look').querySelector('h3') : find('look')).scrollIntoView({ block: 'nearest' });
+    scrollToResult();
   }
 }
 
-/**
- * @param {Lesson} lesson
- * @returns {Screen[]}
- */
-function screensOf(lesson) {
-  const { intro = [], steps } = lesson;
-  return [
-    ...intro.map((step, i) => /** @type {Screen} */ (
-      { lesson, step, kind: 'intro', id: `intro-${i + 1}`, label: `Introduction ${i + 1} of ${intro.length}` })),
-    ...steps.map((step, i) => /** @type {Screen} */ (
-      { lesson, step, kind: 'step', id: `${i + 1}`, label: `Step ${i + 1} of ${steps.length}` })),
-    { lesson, step: steps.at(-1), kind: 'end', id: 'end', label: 'Finished' },
-  ];
+/** @returns {void} */
+function scrollToResult() {
+  find('look').scrollIntoView({ block: 'nearest' });
 }
 
 /**
- * @param {Lesson} lesson
- * @param {() => void} onclick
- * @returns {HTMLElement}
+ * @param {Step} step
+ * @param {boolean} isAnswered
+ * @returns {string} what the student reads beside its picture
  */
-function overviewItem(lesson, onclick) {
-  const { id, title, summary = '' } = lesson;
-  return element('li', {}, element('button', { name: 'lesson', value: id, onclick },
-    element('i', {}, isOwn(lesson) ? '★' : id), element('b', {}, title), element('small', {}, summary)));
-}
-
-/**
- * showOverview shows the list of all lessons in place of the step, or the step again.
- * @param {boolean} isShown
- * @returns {void}
- */
-function showOverview(isShown) {
-  find('lessons').hidden = !isShown;
-  find('all-lessons').ariaExpanded = String(isShown);
+function textOf({ heading, text, question, look }, isAnswered) {
+  return [heading, text, question, isAnswered && look].filter(Boolean).join('\n');
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // The question of a step of a lesson: its answers, and the feedback on the one that was chosen.
 import { element, find } from '../base/dom.js';
+import { inline, paragraphs } from './text.js';
 
 /** @typedef {import('./lessons.js').Step} Step */
 
@@ -23,10 +24,12 @@ export class Quiz {
         }
         this.chosen = i;
         this.buttons.forEach((button, k) => button.ariaPressed = String(k === i));
+        find('quiz-hint').textContent = 'Watch the run. At its end, you see whether you were right.';
         onpredict();
       },
-    }, element('i', { ariaHidden: 'true' }), element('span', {}, text), element('small')));
-    find('question').textContent = step.question;
+    }, element('i', { ariaHidden: 'true' }), element('span', {}, ...inline(text, true)), element('small')));
+    find('question').replaceChildren(...inline(step.question));
+    find('quiz-hint').textContent = 'Choose an answer, and the run will show whether it is correct.';
     find('answers').replaceChildren(...this.buttons);
   }
 
@@ -41,6 +44,7 @@ export class Quiz {
    */
   reveal() {
     this.revealed = true;
+    find('quiz-hint').textContent = '';
     this.buttons.forEach((button) => button.ariaPressed = null);
     this.#explain(this.chosen);
   }
@@ -75,14 +79,6 @@ export class Quiz {
  * @param {string} [text]
  * @returns {HTMLElement}
  */
-function explanation(mark, title, text) {
-  return element('div', { className: mark }, element('h3', {}, title), ...paragraphs(text));
-}
-
-/**
- * @param {string} [text] in which blank lines separate paragraphs
- * @returns {HTMLElement[]}
- */
-export function paragraphs(text = '') {
-  return text.split(/\n\s*\n/).filter((part) => part.trim()).map((part) => element('p', {}, part.trim()));
+export function explanation(mark, title, text) {
+  return element('div', { className: mark }, element('h3', {}, ...inline(title, true)), ...paragraphs(text));
 }

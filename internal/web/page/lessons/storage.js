@@ -3,6 +3,7 @@
 import { ask, requestKey } from '../base/backend.js';
 import { looksOf, runsOf, withDefaults } from '../experiment/settings.js';
 import { mapOf } from '../stage/side.js';
+import { flagsWith } from './task.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Step} Step */
@@ -57,6 +58,12 @@ export async function lessonToSave(page, { lesson, id }) {
   for (const { flags } of stepsOf(lesson).flatMap((step) => runsOf(withDefaults(step.settings)))) {
     await mapOf(replies[requestKey('/run', flags)] ??= await ask('/run', flags));
   }
+  for (const step of stepsOf(lesson).filter(({ click }) => click)) {
+    const flags = flagsWith(step, step.solution);
+    await mapOf(replies[requestKey('/run', flags)] ??= await ask('/run', flags));
+    replies[requestKey('/measure', flags)] = await ask('/measure', flags);
+  }
+
   const settings = [['show', 'lesson'], ['lesson', lesson.id], ['step', id], ...looksOf(page.settings)];
   return { settings: String(new URLSearchParams(settings)), replies };
 }
