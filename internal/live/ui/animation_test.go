@@ -22,7 +22,7 @@ var animationPath = flag.String("animation", "", "file to which TestRecordTheAni
 
 // seek goes to a fraction of the playback, whose pace may be uneven.
 const seek = `((player, fraction) => player.go(player.pace?.after(0, fraction * player.pace.secondsAt(player.end)) ??
-	fraction * player.end) ?? true)(gossip.player, %v)`
+	fraction * Math.min(player.end, player.quietFrom)) ?? true)(gossip.player, %v)`
 
 // TestRecordTheAnimation makes the picture of the README; see make animation.
 func TestRecordTheAnimation(t *testing.T) {
@@ -37,8 +37,9 @@ func TestRecordTheAnimation(t *testing.T) {
 		query  string
 		frames int
 	}{
-		{"", 60},
-		{"membership=swim&messages=0&fault=crash 8 at 1s&seed=1&param=swim_verify=false", 100},
+		{"show=lesson&lesson=10", 45},
+		{"show=systems&preset=ethereum", 50},
+		{"membership=swim&messages=0&fault=crash 8 at 1s&seed=1&param=swim_verify=false", 90},
 	} {
 		p.open(scene.query)
 		for i := range scene.frames + 1 {
