@@ -1,7 +1,7 @@
 // Package web serves the web UI: a page that shows how gossip spreads.
 //
-// The folder page has the files that the browser loads: JavaScript modules, which need no build step, and a chart
-// library. This package serves these files and runs simulations. Package ui adds the routes that need real processes.
+// The folder page has the files that the browser loads: JavaScript modules, which need no build step. This
+// package serves these files and runs simulations. Package ui adds the routes that need real processes.
 // The static site has the same page, and runs the same routes in a web worker; see site.go.
 //
 // # Access control

@@ -4,6 +4,5 @@ const js = require('@eslint/js');
 const globals = require('globals');
 
 module.exports = [
-  { ignores: ['**/vendor'] },
   { files: ['**/*.js'], ...js.configs.recommended, languageOptions: { globals: globals.browser } },
 ];

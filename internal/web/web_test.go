@@ -1,9 +1,7 @@
 package web
 
 import (
-	"crypto/sha256"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -49,18 +47,6 @@ func TestARunBecomesARecording(t *testing.T) {
 		}
 	}
 	assert.Equal(t, 7, first, "one for each node but the origin")
-}
-
-func TestVendoredFilesAreUnchanged(t *testing.T) {
-	for name, want := range map[string]string{
-		"uPlot.iife.min.js": "19c8d4c6ad88929a79f4ae49d6f7161566dfd0ba3d15cc495e974f787eb78f1f",
-		"uPlot.min.css":     "df630c6a8d6f8eeaff264b50f73ce5b114f646ffd9a0bb74f049b0a00135fa04",
-		"LICENSE":           "8f989229699b4fe2f1a0432d0e9edc338a8a911e250e2d1b01ecd770a5f5b1bd",
-	} {
-		content, err := assets.ReadFile("page/vendor/" + name)
-		require.NoError(t, err)
-		assert.Equal(t, want, fmt.Sprintf("%x", sha256.Sum256(content)), "%s is not that of uPlot 1.6.32", name)
-	}
 }
 
 // A script imports only from its own folder and from earlier ones, and no scripts import each other in a circle.

@@ -98,7 +98,6 @@ func listComponents(ctx context.Context, p platform, programs string) (map[strin
 	}
 
 	components := map[string]component{
-		"uPlot":       newComponent("internal/web/page/vendor"),
 		"world-atlas": newComponent("internal/web/page/picture/land"),
 	}
 	packages := json.NewDecoder(bytes.NewReader(out))

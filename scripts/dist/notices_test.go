@@ -26,7 +26,7 @@ func TestLongNoticesCoverTheProgram(t *testing.T) {
 	require.NoError(t, err)
 	assert.True(t, utf8.Valid(text))
 	wanted := []string{"based in part on the work of the FreeType Team", "https://github.com/hashicorp/nomad",
-		"Reserved Font Name Liberation", "\nuPlot: LICENSE\n"}
+		"Reserved Font Name Liberation", "\nworld-atlas: LICENSE\n"}
 	for _, module := range info.Deps {
 		wanted = append(wanted, "\n"+module.Path+" "+module.Version+": ")
 	}

@@ -87,8 +87,8 @@ func hoverCharts(p tab, section string) {
 	require.NotZero(p, count, section)
 	for i := range count {
 		chart := fmt.Sprintf("%s > :nth-child(%d)", section, i+1)
-		at := p.pointIn(chart+" .u-over", 0.6)
+		at := p.pointIn(chart+" .area", 0.6)
 		p.hover(at)
-		p.expect("Math.abs(%s.getBoundingClientRect().x - %v) < 2", element(chart+" .u-cursor-x"), at.X)
+		p.expect("Math.abs(%s.getBoundingClientRect().x - %v) < 2", element(chart+" .cursor"), at.X)
 	}
 }

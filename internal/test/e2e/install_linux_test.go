@@ -105,7 +105,7 @@ func assertInstalled(t *testing.T, prefix string) {
 		"doc/gossip/CHANGELOG.md":               {"# Changelog"},
 		"doc/gossip/doc/spec/wire-protocol.md":  {"/NEW"},
 		"doc/gossip/NOTICES.txt": {"The Go Authors", "github.com/spf13/cobra v", "Mozilla Public License",
-			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "uPlot"},
+			"SIL OPEN FONT LICENSE", "The FreeType Project LICENSE", "Cephes", "world-atlas"},
 		"doc/gossip/scripts/examples/flood.py":      {"def main"},
 		"doc/gossip/scripts/examples/batch/main.go": {"package main"},
 	} {

@@ -101,9 +101,9 @@ func seriesUntil(ctx context.Context, design *experiment.Design, end time.Durati
 
 // addCurves adds the curves of some metrics. It leaves out a metric that never has a value.
 func (r *Recording) addCurves(metrics []sim.Metric, series sim.Series) {
-	unit := float64(time.Second.Microseconds()) // the µs in one unit of the times of the series
+	timeUnit, unitLength := "s", float64(time.Second.Microseconds()) // of the times of the series
 	if r.Round > 0 {
-		unit = float64(r.Round)
+		timeUnit, unitLength = "round", float64(r.Round)
 	}
 
 	for _, m := range metrics {
@@ -111,10 +111,13 @@ func (r *Recording) addCurves(metrics []sim.Metric, series sim.Series) {
 		if m.Name == "true_value" {
 			added.Chart = "estimate"
 		}
+		if m.IsTotal() {
+			added.Unit += "/" + timeUnit
+		}
 		added.Title = text.Capitalized(text.Words(added.Chart))
 
 		for _, point := range series[m.Name] {
-			added.At = append(added.At, int64(math.Round(point.Time*unit)))
+			added.At = append(added.At, int64(math.Round(point.Time*unitLength)))
 			added.Value = append(added.Value, finiteOrNil(point.Value))
 		}
 		if slices.ContainsFunc(added.Value, func(value *float64) bool { return value != nil }) {

@@ -75,6 +75,8 @@ func TestNamedMetricsAreCharted(t *testing.T) {
 	assert.Equal(t, []int64{0, r.Round, 2 * r.Round}, r.Curves[0].At[:3])
 	assert.InDelta(t, 1.0/3, *r.Curves[0].Value[1], 1e-9)
 	assert.Contains(t, r.Note, "there is no chart of t_last")
+
+	assert.Equal(t, "packets/round", recordQuery(t, line+"&metrics=messages").Curves[0].Unit, "a total becomes a rate")
 }
 
 func TestTheCitiesAreThoseOfTheLatencies(t *testing.T) {

@@ -26,14 +26,14 @@ export function tickText(value, { name }) {
 }
 
 /**
- * @param {number} start in the unit
+ * @param {number} start
  * @param {number} end
  * @param {number} most how many ticks have space
- * @param {Unit} unit
- * @returns {number[]} the multiples of 1, 2 or 5 times a power of ten from start to end; of rounds only whole ones
+ * @param {boolean} areWhole only whole numbers will do
+ * @returns {number[]} the multiples of 1, 2 or 5 times a power of ten from start to end
  */
-export function ticks(start, end, most, unit) {
-  const least = Math.max((end - start) / Math.max(1, most), unit.name === 'rounds' ? 1 : 1e-9);
+export function ticks(start, end, most, areWhole) {
+  const least = Math.max((end - start) / Math.max(1, most), areWhole ? 1 : 1e-9);
   const power = 10 ** Math.floor(Math.log10(least));
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= least);
   const first = Math.ceil(start / step);

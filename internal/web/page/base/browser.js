@@ -23,7 +23,6 @@ function groupBy(items, keyOf) {
 
 // Safari has these since version 17.4.
 Map.groupBy ??= groupBy;
-Object.groupBy ??= (items, keyOf) => /** @type {any} */ (Object.fromEntries(groupBy(items, keyOf)));
 Element.prototype.checkVisibility ??= function () {
   return this.getClientRects().length > 0 && getComputedStyle(this).visibility === 'visible';
 };

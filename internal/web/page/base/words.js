@@ -1,5 +1,5 @@
 // @ts-check
-// Numbers and amounts as text.
+// Numbers, amounts and the names of nodes as text.
 
 /**
  * setText leaves the page alone if nothing changed, since this happens at each frame.
@@ -69,4 +69,14 @@ export function shorten(text, limit) {
 export function withFlagHelp(text) {
   const advises = /(?:[;,] |\b(?:add|with|use) )--[a-z]/.test(text) && !text.includes('gossip ');
   return advises ? `${text.replace(/\.$/, '')}. Here, flags are in Experiment, under "All settings".` : text;
+}
+
+/**
+ * nodeText returns the ID of a node, with its name if it has one: 3 (Berlin).
+ * @param {{ids: (number | string)[], names?: string[]}} recording
+ * @param {number} node an index
+ * @returns {string}
+ */
+export function nodeText({ ids, names }, node) {
+  return names?.[node] ? `${ids[node]} (${names[node]})` : String(ids[node]);
 }

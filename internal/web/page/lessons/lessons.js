@@ -4,12 +4,11 @@
 import { saved } from '../base/backend.js';
 import { element, find, fromHTML } from '../base/dom.js';
 import { looksOf } from '../experiment/settings.js';
-import { listenToPointers, showPointers } from './pointers.js';
 import { Quiz } from './quiz.js';
 import { isOwn, overviewItem, screensOf, showFailure, showOverview } from './screens.js';
 import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
 import { settingsWith, Task } from './task.js';
-import { paragraphs } from './text.js';
+import { listenToPointers, paragraphs, showPointers } from './text.js';
 
 /**
  * @typedef {import('../app.js').Page} Page

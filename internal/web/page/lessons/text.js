@@ -3,6 +3,8 @@
 // text, because only elements are created here, and no markup is parsed as HTML.
 import { element } from '../base/dom.js';
 
+/** @typedef {import('../app.js').Page} Page */
+
 // Emphasis begins and ends at the edge of a word, so that the asterisks in "2*3*4" and "2 * 3 * 4" stay. Only
 // ASCII counts as a word here, because some scripts have no spaces.
 const markup = new RegExp([
@@ -56,4 +58,38 @@ function partOf({ escaped, strong, emphasized, pointer, nodes, label, target, ad
   }
   const link = { href: target ?? address, target: '_blank', rel: 'noopener noreferrer' };
   return element('a', link, ...label ? inline(label, true) : [address]);
+}
+
+/**
+ * listenToPointers makes the pointers in the panel of a page work, including those that are added later. While the
+ * mouse or the focus is on one pointer, only its nodes have a ring.
+ * @param {Page} page
+ * @returns {void}
+ */
+export function listenToPointers(page) {
+  for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout']) {
+    page.panel.addEventListener(type, ({ target }) => {
+      const pointer = /** @type {Element} */ (target).closest('.pointer');
+      if (pointer) {
+        showPointers(page, type === 'pointerover' || type === 'focusin' ? [pointer] : undefined);
+        page.player.go(page.player.t);
+      }
+    });
+  }
+}
+
+/**
+ * showPointers decides which nodes have a ring in the next picture.
+ * @param {Page} page
+ * @param {Element[]} [pointers] by default all in the panel
+ * @returns {void}
+ */
+export function showPointers({ panel, sides }, pointers = [...panel.querySelectorAll('.pointer')]) {
+  // A pointer has a list of IDs and ranges, such as "1..4,9".
+  const ranges = pointers.flatMap((pointer) => pointer.getAttribute('data-nodes').split(','))
+    .map((part) => part.split('..').map(Number));
+  const isPointedAt = (/** @type {number} */ id) => ranges.some(([first, last = first]) => first <= id && id <= last);
+  for (const { view, recording: { ids } } of sides) {
+    view.pointed = [...ids.keys()].filter((node) => isPointedAt(ids[node]));
+  }
 }

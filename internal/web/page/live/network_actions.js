@@ -1,7 +1,7 @@
 // @ts-check
 // The buttons of the selected node of a running network.
 import { element, find } from '../base/dom.js';
-import { nodeText } from '../base/names.js';
+import { nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
 import { pauseOf } from './network_panel.js';
 

@@ -1,8 +1,7 @@
 // @ts-check
 // The controls of a running network, except those for faults.
 import { find, fromHTML } from '../base/dom.js';
-import { nodeText } from '../base/names.js';
-import { amount } from '../base/words.js';
+import { amount, nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
 
 /** @typedef {import('./network.js').State} State */

@@ -1,7 +1,7 @@
 // @ts-check
 // What the picture of a running network shows: the network as it is now, or the slow replay of a message.
 import { element, find, fromHTML } from '../base/dom.js';
-import { nodeText } from '../base/names.js';
+import { nodeText } from '../base/words.js';
 import { Members } from '../run/members.js';
 
 /** @typedef {import('./network.js').Data} Data */

@@ -225,12 +225,13 @@ export function paintTree(c, view, deliveries) {
   const shown = hasTree(recording) ? deliveries.filter((i) => from[i] >= 0 && stands(i)) : [];
   const requested = view.marks.has('repairs') ? repairsOf(recording).deliveries : new Set();
   const linksOf = (some) => some.map((i) => [from[i], node[i]]);
-  const { dropped = [], repaired = [], pushed = [] } = Object.groupBy(shown, (i) => {
+  const byWay = Map.groupBy(shown, (i) => {
     if (audience.drops(node[i], at[i])) {
       return 'dropped';
     }
     return requested.has(i) ? 'repaired' : 'pushed';
   });
+  const { dropped = [], repaired = [], pushed = [] } = Object.fromEntries(byWay);
   const width = Math.max(n <= 100 ? 1.3 : 0.8, radius / (eagerPeersOf(recording)?.isMesh ? 8 : 5));
   strokeLinks(c, view, linksOf(dropped), ink.dropLine, Math.max(0.6, width * 0.35));
   c.globalAlpha = n > 1000 ? 0.5 : 0.85;

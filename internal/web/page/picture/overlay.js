@@ -2,8 +2,7 @@
 // What explains a protocol's use of its links: the eager and lazy peers of one node, and the steps of repairs.
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
-import { nodeText } from '../base/names.js';
-import { amount } from '../base/words.js';
+import { amount, nodeText } from '../base/words.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { repairsOf } from '../run/repairs.js';
 import { placeOnLink } from './curves.js';

@@ -1,10 +1,9 @@
 // @ts-check
 // The positions of the nodes in the drawing area: those of a layout, or those on the sides of a partition. Lengths
 // are in pixels from the center of that area, before the picture is zoomed.
-import { hubSizes, shrinkToFit } from './hubs.js';
 import { arrangeApart, boxOf, partitionAt } from './partitions.js';
 import { circle, rings } from './rings.js';
-import { makeRoom, pushApart } from './spacing.js';
+import { hubSizes, makeRoom, pushApart, shrinkToFit } from './spacing.js';
 
 /** @typedef {import('./partitions.js').Arrangement} Arrangement */
 /** @typedef {import('./partitions.js').Partition} Partition */

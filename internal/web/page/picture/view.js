@@ -1,9 +1,9 @@
 // The picture of a recording at any time: draw(t) paints it on a canvas, toSVG(t) writes the same as a file.
 // CSS gives the canvas its size. All lengths are in CSS pixels.
 import { maxHues, messageColor, themes } from '../base/colors.js';
-import { nodeText } from '../base/names.js';
 import { countUntil } from '../base/search.js';
 import { SVGContext } from '../base/svg.js';
+import { nodeText } from '../base/words.js';
 import { kinds, range } from '../run/recording.js';
 import { paintAudience } from './byzantine.js';
 import { Camera } from './camera.js';

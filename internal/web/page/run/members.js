@@ -1,6 +1,5 @@
 // What nodes with a membership know of each other at a moment: their peers, and who they think is gone.
-import { nodeText } from '../base/names.js';
-import { amount } from '../base/words.js';
+import { amount, nodeText } from '../base/words.js';
 
 const states = ['suspect', 'dead', 'left'];
 

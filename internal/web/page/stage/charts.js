@@ -1,9 +1,13 @@
-// Curves over time, drawn by uPlot. The table beside them has their numbers, for those who cannot see them.
-/* global uPlot */
+// @ts-check
+// Curves over time. The table beside them has their numbers, for those who cannot see them.
 import { ticks, tickText } from '../base/axis.js';
 import { element } from '../base/dom.js';
+import { fill, stroke } from '../picture/nodes.js';
 
-// cssColor reads a color of style.css, which has one for each theme.
+/**
+ * @param {string} name of a color of style.css, which has one for each theme
+ * @returns {string}
+ */
 export function cssColor(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }
@@ -29,44 +33,50 @@ export function cssColor(name) {
  * @property {boolean} [hasKey] by default only if there are several lines
  */
 
+/** @typedef {{x: (time: number) => number, y: (value: number) => number, left: number}} Scales */
+
 export class Chart {
+  /** @type {number[]} in the unit */
+  #times = [];
+  /** @type {(number | null)[][]} by line */
+  #values = [];
+  #canvas = element('canvas');
+  #cursor = element('div', { className: 'cursor' });
+  #area = element('div', { className: 'area' }, this.#cursor); // covers the curves
+
   /**
    * @param {HTMLElement} box to which the chart is added
    * @param {string} title
    * @param {ChartOptions} options
    */
   constructor(box, title, options) {
-    const { lines, unit = { length: 1000, name: 'ms' }, isTall, hasKey = lines.length > 1 } = options;
-    const isDashed = lines.map((line, i) => line.isDashed ?? (i % 2 === 1 && !line.isBandEdge));
-    this.unit = unit;
-    this.key = lines.map(({ name, isBandEdge }, i) =>
-      element('li', { className: isBandEdge ? 'band' : isDashed[i] ? 'dashed' : '', title: name, hidden: !name },
-        name));
+    const { lines, hasKey = lines.length > 1 } = options;
+    this.options = { format: String, unit: { length: 1000, name: 'ms' }, ...options };
+    this.lines = lines.map((line, i) => ({ ...line, isDashed: line.isDashed ?? (i % 2 === 1 && !line.isBandEdge) }));
+    this.key = this.lines.map(({ name, isBandEdge, isDashed }) =>
+      element('li', { className: isBandEdge ? 'band' : isDashed ? 'dashed' : '', title: name, hidden: !name }, name));
+
     const ariaLabel = `${title}: ${lines.map((line) => line.name).filter(Boolean).join(', ')}`;
     this.box = element('div', { className: 'chart', role: 'img', ariaLabel }, element('h2', {}, title),
-      element('ul', { className: 'key', hidden: !hasKey }, ...this.key));
+      element('ul', { className: 'key', hidden: !hasKey }, ...this.key),
+      element('div', { className: options.isTall ? 'plot tall' : 'plot' }, this.#canvas, this.#area));
     box.append(this.box);
-    const size = () => ({ width: this.box.clientWidth, height: Math.max(88, innerHeight / 8.5) * (isTall ? 1.4 : 1) });
-    const letter = parseFloat(getComputedStyle(document.documentElement).fontSize) * 0.8;
-    const counts = (_, __, highest) => [0, Math.max(1, highest * 1.08)];
-    this.plot = new uPlot({
-      ...size(), padding: [0.6 * letter, (unit.name === 'rounds' ? 2.6 : 1.8) * letter, 0, 0],
-      legend: { show: false }, cursor: { y: false, drag: { x: false } },
-      scales: { x: { time: false }, y: { range: options.range ?? (options.isCount ? counts : undefined) } },
-      axes: makeAxes(options, unit, letter),
-      series: [{}, ...isDashed.map((dashed) => ({ width: 2.25, points: { show: false }, dash: dashed ? [6, 4] : [] }))],
-      bands: lines.flatMap(({ fillsToPrevious, color }, i) =>
-        fillsToPrevious ? [{ series: [i + 1, i], fill: `${color}55` }] : []),
-      hooks: { draw: [(plot) => options.limits?.forEach((limit) => drawLimit(plot, limit, letter))] },
-    }, [[0], ...lines.map(() => [0])], this.box);
-    this.#setColors(lines);
-    this.resized = new ResizeObserver(() => this.plot.setSize(size()));
-    this.resized.observe(this.box);
+
+    this.#area.onpointermove = ({ offsetX }) => this.#cursor.style.left = `${offsetX}px`;
+    this.resized = new ResizeObserver(() => this.#draw());
+    this.resized.observe(this.#canvas);
+    this.recolor(lines);
   }
 
-  // set takes times in µs, and the values of each line.
+  /**
+   * @param {number[]} times in µs
+   * @param {...(number | null)[]} values of each line
+   * @returns {void}
+   */
   set(times, ...values) {
-    this.plot.setData([times.map((t) => t / this.unit.length), ...values]);
+    this.#times = times.map((t) => t / this.options.unit.length);
+    this.#values = values;
+    this.#draw();
   }
 
   /**
@@ -75,68 +85,126 @@ export class Chart {
    * @returns {void}
    */
   recolor(lines) {
-    this.#setColors(lines);
-    this.plot.redraw(false);
+    lines.forEach(({ color }, i) => {
+      this.lines[i].color = color;
+      this.key[i].style.setProperty('--color', color);
+    });
+    this.#draw();
+  }
+
+  /** @returns {void} */
+  remove() {
+    this.resized.disconnect();
+    this.box.remove();
+  }
+
+  /** @returns {void} */
+  #draw() {
+    const canvas = this.#canvas;
+    const { clientWidth: width, clientHeight: height } = canvas;
+    Object.assign(canvas, { width: width * devicePixelRatio, height: height * devicePixelRatio }); // clears it
+    if (width === 0 || this.#times.length === 0) {
+      return;
+    }
+
+    const c = canvas.getContext('2d');
+    c.scale(devicePixelRatio, devicePixelRatio);
+    const scales = this.#drawAxes(c, width, height);
+    this.lines.forEach((_, i) => this.#drawLine(c, scales, i));
+
+    c.textAlign = 'left';
+    for (const { value, label } of this.options.limits ?? []) {
+      fill(c, cssColor('--text'), () => c.rect(scales.left, Math.round(scales.y(value)), width, 1));
+      c.fillText(label, scales.left + 8, scales.y(value) - 4);
+    }
+  }
+
+  /** @returns {number[]} the lowest and the highest value of the vertical axis */
+  #range() {
+    const { range, isCount } = this.options;
+    const all = this.#values.flat().filter(Number.isFinite);
+    const [lowest, highest] = all.length > 0 ? [Math.min(...all), Math.max(...all)] : [0, 0];
+    const margin = 0.08 * (highest - lowest || Math.abs(highest) || 10);
+    const bottom = lowest < 0 ? lowest - margin : Math.max(0, lowest - margin);
+    return range ?? (isCount ? [0, Math.max(1, 1.08 * highest)] : [bottom, highest + margin]);
   }
 
   /**
-   * @param {{color: string, isBandEdge?: boolean}[]} lines
+   * drawAxes draws the grid with its labels, and confines what is drawn later to that grid.
+   * @param {CanvasRenderingContext2D} c
+   * @param {number} width
+   * @param {number} height
+   * @returns {Scales}
+   */
+  #drawAxes(c, width, height) {
+    const { format, unit, isCount } = this.options;
+    const letter = 0.8 * parseFloat(getComputedStyle(document.documentElement).fontSize);
+    c.font = `${letter}px system-ui, sans-serif`;
+    const widthOf = (/** @type {string} */ text) => c.measureText(text).width;
+
+    const [lowest, highest] = this.#range();
+    const [top, bottom] = [0.6 * letter, height - 1.8 * letter];
+    const levels = ticks(lowest, highest, (bottom - top) / (1.7 * letter), isCount);
+    const labels = levels.map((level) => format(Number(level.toPrecision(12))));
+    const y = (/** @type {number} */ value) => bottom - (bottom - top) * (value - lowest) / (highest - lowest);
+
+    const [start, end] = [this.#times[0], Math.max(this.#times.at(-1), this.#times[0] + 1e-6)];
+    const tickWidth = widthOf(tickText(Number(end.toPrecision(start > 0 ? 4 : 2)), unit)) + letter;
+    const [left, right] = [0.5 * letter + Math.max(widthOf('100%'), ...labels.map(widthOf)), width - tickWidth / 2];
+    const moments = ticks(start, end, (right - left) / tickWidth, unit.name === 'rounds');
+    const x = (/** @type {number} */ time) => left + (right - left) * (time - start) / (end - start);
+
+    fill(c, cssColor('--line'), () => {
+      levels.forEach((level) => c.rect(left, Math.round(y(level)), right - left, 1));
+      moments.forEach((moment) => c.rect(Math.round(x(moment)), top, 1, bottom - top));
+    });
+    Object.assign(c, { fillStyle: cssColor('--dim'), textAlign: 'right' });
+    levels.forEach((level, i) => c.fillText(labels[i], left - 0.4 * letter, y(level) + 0.35 * letter));
+    c.textAlign = 'center';
+    moments.forEach((moment) => c.fillText(tickText(moment, unit), x(moment), height - 0.4 * letter));
+
+    this.#area.style.inset = `${top}px ${width - right}px ${height - bottom}px ${left}px`;
+    c.beginPath();
+    c.rect(left, top - 2, right - left, bottom - top + 4);
+    c.clip();
+    return { x, y, left };
+  }
+
+  /**
+   * drawLine draws a line, and shades its band, or the area below it if it is the only line.
+   * @param {CanvasRenderingContext2D} c
+   * @param {Scales} scales
+   * @param {number} index of the line
    * @returns {void}
    */
-  #setColors(lines) {
-    lines.forEach(({ color, isBandEdge }, i) => {
-      const fill = lines.length === 1 ? color + '22' : null;
-      Object.assign(this.plot.series[i + 1], { stroke: () => isBandEdge ? 'transparent' : color, fill: () => fill });
-      this.key[i].style.setProperty('--color', color);
-    });
-  }
+  #drawLine(c, { x, y }, index) {
+    const { color, isDashed, isBandEdge, fillsToPrevious } = this.lines[index];
+    const [values, below] = [this.#values[index], fillsToPrevious ? this.#values[index - 1] : undefined];
+    const pieces = piecesOf(values);
+    /** @type {(piece: number[]) => void} */
+    const trace = (piece) =>
+      piece.forEach((i, k) => c[k === 0 ? 'moveTo' : 'lineTo'](x(this.#times[i]), y(values[i])));
 
-  remove() {
-    this.resized.disconnect();
-    this.plot.destroy();
-    this.box.remove();
+    if (below || this.lines.length === 1) {
+      fill(c, color + (below ? '55' : '22'), () => pieces.forEach((piece) => {
+        trace(piece);
+        piece.toReversed().forEach((i) => c.lineTo(x(this.#times[i]), y(below?.[i] ?? 0)));
+      }));
+    }
+    if (!isBandEdge) {
+      c.lineJoin = 'round';
+      c.setLineDash(isDashed ? [6, 4] : []);
+      stroke(c, color, 2.25, () => pieces.forEach(trace));
+    }
   }
 }
 
 /**
- * @param {ChartOptions} options
- * @param {import('../base/axis.js').Unit} unit
- * @param {number} letter the size of the font
- * @returns {object[]} the time axis and the vertical one, for uPlot
+ * @param {(number | null)[]} values
+ * @returns {number[][]} the indexes of each stretch without a missing value
  */
-function makeAxes({ format = String, isCount }, unit, letter) {
-  const axis = () => ({
-    stroke: () => cssColor('--dim'), grid: { stroke: () => cssColor('--line'), width: 1 },
-    font: `${letter}px system-ui, sans-serif`, ticks: { show: false },
-  });
-  const splits = (plot, _, start, end) => {
-    const letters = 0.55 * tickText(Number(end.toPrecision(start > 0 ? 4 : 2)), unit).length + 0.6;
-    return ticks(start, end, plot.bbox.width / uPlot.pxRatio / (Math.max(3, letters) * letter), unit);
-  };
-  const write = (value) => isCount && !Number.isInteger(value) ? '' : format(value);
-  const width = (_, texts) => letter * (1 + 0.6 * Math.max(4, ...(texts ?? []).map((text) => text.length)));
-  return [
-    { ...axis(), size: 1.8 * letter, splits, values: (_, values) => values.map((x) => tickText(x, unit)) },
-    { ...axis(), size: width, space: 1.7 * letter, values: (_, values) => values.map(write) },
-  ];
-}
-
-/**
- * drawLimit draws a labeled horizontal line.
- * @param {{ctx: CanvasRenderingContext2D, bbox: DOMRect, valToPos: Function}} plot of uPlot
- * @param {{value: number, label: string}} limit
- * @param {number} letter the size of the font
- * @returns {void}
- */
-function drawLimit(plot, { value, label }, letter) {
-  const { ctx: c, bbox: { left, width } } = plot;
-  const [y, pixel] = [Math.round(plot.valToPos(value, 'y', true)), uPlot.pxRatio];
-  c.save();
-  c.fillStyle = cssColor('--text');
-  c.fillRect(left, y, width, pixel);
-  c.font = `600 ${letter * pixel}px system-ui, sans-serif`;
-  c.textAlign = 'left';
-  c.textBaseline = 'bottom';
-  c.fillText(label, left + 8 * pixel, y - 2 * pixel);
-  c.restore();
+function piecesOf(values) {
+  const pieces = [[]];
+  values.forEach((value, i) => Number.isFinite(value) ? pieces.at(-1).push(i) : pieces.push([]));
+  return pieces.filter((piece) => piece.length > 0);
 }

@@ -1,6 +1,6 @@
 // What the user can do in every mode: the buttons of the header and of the playback, keys, and the chosen node.
 import { copyFrom, find } from '../base/dom.js';
-import { nodeText } from '../base/names.js';
+import { nodeText } from '../base/words.js';
 import { saveDiagram, savePage, savePicture } from './export.js';
 import { showLegendOfNode } from './legend.js';
 import { showLink } from './moment.js';

@@ -67,7 +67,6 @@ export async function savePage(page) {
     html.body.append(element);
   };
   add('style', (await Promise.all(sheets)).join('\n'));
-  add('script', await read('vendor/uPlot.iife.min.js'));
   add('script', `window.savedRun = ${JSON.stringify(saved).replaceAll('<', '\\u003c')};`);
   add('script', JSON.stringify({ imports: await readModules('app.js') }), 'importmap');
   add('script', "import 'app.js';", 'module');

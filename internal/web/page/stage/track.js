@@ -214,7 +214,7 @@ class Track {
     const unit = unitFor(this.sides[0].recording, this.end);
     const labelWidth = unit.name === 'rounds' ? 7.5 : 5.5; // in letters, with the gap to the next one
     const space = this.#width / (labelWidth * parseFloat(getComputedStyle(axis).fontSize));
-    for (const value of ticks(this.start / unit.length, this.end / unit.length, space, unit)) {
+    for (const value of ticks(this.start / unit.length, this.end / unit.length, space, unit.name === 'rounds')) {
       const [at, item] = [value * unit.length, element('span', {}, tickText(value, unit))];
       axis.append(item);
       const left = Math.max(0, this.#x(at) - item.offsetWidth / 2);

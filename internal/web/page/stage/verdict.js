@@ -1,8 +1,7 @@
 // @ts-check
 // The texts about a judged run: its program and verdict, why nodes lack the value, and what happened to a node.
 import { element, find } from '../base/dom.js';
-import { nodeText } from '../base/names.js';
-import { amount, setText } from '../base/words.js';
+import { amount, nodeText, setText } from '../base/words.js';
 
 /** @typedef {import('./side.js').Side & {recording: import('../run/judged.js').JudgedRecording}} JudgedSide */
 
