@@ -38,9 +38,10 @@ func attackTheHubs(p tab) {
 	p.checkAccessibility()
 
 	p.click("#try-again")
-	p.expect("%s.textContent === '0 of 3' && !gossip.settings.has('fault')", element(".coverage"))
+	p.expect("document.documentElement.matches('.picking') && !gossip.settings.has('fault')")
+	assert.Equal(p, "0 of 3", p.text(".coverage"))
 	p.expect("gossip.sides[0].view.height === stage.clientHeight") // the chart is gone
-	pickNodes(p, 2, 11, 6, 11)
+	pickNodes(p, 2, 11, 11, 6)
 	assert.Equal(p, "2 of 3", p.text(".coverage"), "a second click takes a node back")
 	pickNodes(p, 18)
 	finishRun(p)
