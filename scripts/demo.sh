@@ -53,6 +53,6 @@ Try next:
   gossip start-network                 # 16 nodes, until gossip stop-network
   gossip send-message 1 "Hello World"
   gossip ui                            # watch and change the network in the browser
-  gossip ui --lesson                   # nine lessons on gossip protocols
+  gossip ui --lesson                   # eleven lessons on gossip protocols
   gossip --help                        # all commands
 EOT

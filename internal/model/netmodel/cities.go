@@ -3,7 +3,7 @@ package netmodel
 // A City is a place for the nodes of --latency world.
 type City struct {
 	Name                string
-	Latitude, Longitude float64 // in degrees
+	Latitude, Longitude float64 // the coordinates of the city, in degrees
 	percent             int     // the percentage of all nodes that is in the city
 }
 

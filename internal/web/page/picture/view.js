@@ -108,7 +108,7 @@ export class View {
    */
   setMarks(marks) {
     this.marks = marks;
-    this.#moment = undefined; // the next picture is painted anew
+    this.#moment = undefined; // invalidates the cached layers
   }
 
   /**
