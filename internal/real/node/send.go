@@ -1,6 +1,10 @@
 package node
 
-import "gossip/internal/core/gossip"
+import (
+	"fmt"
+
+	"gossip/internal/core/gossip"
+)
 
 // send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core recovers dropped
 // packets when the link is up and has room again.
@@ -103,8 +107,11 @@ func (d *driver) overflow(l *link, isUrgent bool) {
 	}
 	*l.droppingOf(isUrgent) = true
 	d.traffic.Overflows++
-	d.cfg.Log.Warn("outbox full: the peer is too slow, and will have to reconcile",
-		"peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
+
+	// The log limits the repetitions of each message. The outbox for a stalled peer overflows only once, so the message
+	// names the peer: otherwise the frequent overflows for other peers would keep that one line out of the log.
+	message := fmt.Sprintf("outbox full: node %d is too slow, and will have to reconcile", l.peer)
+	d.cfg.Log.Warn(message, "peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
 }
 
 // drained is called when the writer of a link has made progress. If an outbox that had overflowed is empty, drained
