@@ -2,7 +2,10 @@
 // comparison, and allocates nothing for each entry.
 package minheap
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Heap has its least entry at position 0. The zero value is empty.
 type Heap[K cmp.Ordered, V any] []Entry[K, V]
@@ -52,13 +55,23 @@ func (h *Heap[K, V]) Pop() Entry[K, V] {
 	return first
 }
 
+// DeleteFunc removes the entries for which del returns true. It takes linear time.
+func (h *Heap[K, V]) DeleteFunc(del func(Entry[K, V]) bool) {
+	*h = slices.DeleteFunc(*h, del)
+	for i := len(*h)/2 - 1; i >= 0; i-- {
+		h.moveDown(i)
+	}
+}
+
 // FixFirst restores the order of the heap after the entry at position 0 has changed.
-func (h Heap[K, V]) FixFirst() {
-	e := h[0]
+func (h Heap[K, V]) FixFirst() { h.moveDown(0) }
+
+// moveDown moves the entry at position i to its place among its descendants, which must be in order.
+func (h Heap[K, V]) moveDown(i int) {
+	e := h[i]
 
 	// Move the lesser children up until i is the place of e.
-	i := 0
-	for child := 1; child < len(h); child = 2*i + 1 {
+	for child := 2*i + 1; child < len(h); child = 2*i + 1 {
 		if child+1 < len(h) && h[child+1].isBefore(&h[child]) {
 			child++
 		}

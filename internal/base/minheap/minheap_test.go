@@ -19,6 +19,10 @@ func TestAHeapIsASortedList(t *testing.T) {
 		case len(list) == 0 || step < 2:
 			heap.Push(e.Key, e.Order, e.Value)
 			list = append(list, e)
+		case order%50 == 0:
+			isOdd := func(e Entry[int, string]) bool { return e.Order%2 == 1 }
+			heap.DeleteFunc(isOdd)
+			list = slices.DeleteFunc(list, isOdd)
 		case step == 2:
 			heap[0], list[0] = e, e
 			heap.FixFirst()

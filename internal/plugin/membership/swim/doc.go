@@ -4,7 +4,7 @@
 //   - swim.go handles events, probe.go has the probes, and suspicion.go the suspicions.
 //   - sync.go compares member lists with other nodes, including nodes that are gone.
 //   - news.go receives and sends updates, and queue.go chooses the updates to send.
-//   - list.go has the list of members, and records.go their states.
+//   - list.go has the list of members, and records.go their states, in one table for all simulated nodes.
 //   - contacts.go tracks which contacts of a node that has joined late are not yet known to be alive.
 //   - roster.go has the part of the list that simulated nodes share.
 //   - rings.go, bridges.go and direct.go choose the peers.

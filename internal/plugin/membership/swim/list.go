@@ -106,12 +106,12 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 
 // get returns the state of a member. A contact without a record has been alive since the node joined.
 func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
-	if r, d := l.changed.find(id); r != nil {
+	if r := l.changed.find(id); r != nil {
 		return gossip.Member{
 			ID:          id,
 			Incarnation: r.incarnation,
-			Since:       d.since,
-			By:          d.by,
+			Since:       r.since,
+			By:          r.by,
 			State:       r.state,
 			Cause:       r.cause,
 		}, true
@@ -120,23 +120,23 @@ func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
 	return gossip.Member{ID: id, Since: l.joinedAt}, known
 }
 
-// recordOf is get without the details.
+// recordOf returns a copy of the record of a member, or an empty record.
 func (l *memberList) recordOf(id gossip.NodeID) (_ record, known bool) {
-	if r, _ := l.changed.find(id); r != nil {
+	if r := l.changed.find(id); r != nil {
 		return *r, true
 	}
 	_, known = l.findContact(id)
-	return record{id: id}, known
+	return record{}, known
 }
 
-// ensureRecord returns the stored record of a known member, which it adds if necessary. The pointers are valid until
-// another record is added.
-func (l *memberList) ensureRecord(id gossip.NodeID) (*record, *details) {
-	if r, d := l.changed.find(id); r != nil {
-		return r, d
+// ensureRecord returns the stored record of a known member, which it adds if necessary.
+func (l *memberList) ensureRecord(id gossip.NodeID) *record {
+	r := l.changed.find(id)
+	if r == nil {
+		r = l.changed.add(id)
+		r.since = l.joinedAt
 	}
-	l.changed.add(record{id: id}, details{since: l.joinedAt})
-	return l.changed.find(id)
+	return r
 }
 
 func (l *memberList) knows(id gossip.NodeID) bool {
@@ -165,9 +165,7 @@ func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
 	l.contactCount = l.contacts.Len()
 	l.roster = r
 	l.joinedAt = e.Now()
-	if l.contactCount > 0 {
-		l.changed.maxID = l.contacts.At(l.contactCount - 1)
-	}
+	l.changed.table.join(l.self, &l.changed)
 
 	if r != nil {
 		// The roster's digest includes the node itself, which a second XOR removes.
@@ -188,12 +186,12 @@ func (l *memberList) set(m gossip.Member) {
 		l.others = append(l.others, m.ID)
 	}
 
-	r, d := l.ensureRecord(m.ID)
+	r := l.ensureRecord(m.ID)
 	r.incarnation = m.Incarnation
 	r.state = m.State
 	r.cause = m.Cause
-	d.since = m.Since
-	d.by = m.By
+	r.since = m.Since
+	r.by = m.By
 	l.digest ^= digestOf(m)
 
 	if old.State.Gone() == m.State.Gone() {

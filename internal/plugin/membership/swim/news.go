@@ -180,8 +180,8 @@ func (s *swim) appendNews(list []gossip.Descriptor) []gossip.Descriptor {
 
 // describe returns the entry of a member for a packet. A member without a record is alive, with the incarnation 0.
 func (s *swim) describe(id gossip.NodeID) gossip.Descriptor {
-	if r, _ := s.list.changed.find(id); r != nil {
-		return r.descriptor()
+	if r := s.list.changed.find(id); r != nil {
+		return r.descriptor(id)
 	}
 	return gossip.Descriptor{ID: id}
 }
@@ -194,21 +194,21 @@ func (s *swim) describeAll() []gossip.Descriptor {
 	}
 
 	describeAt := func(position int, r *record) {
-		list[position] = r.descriptor()
-		if r.state == gossip.Dead && s.isForgotten(r.id) {
+		id := list[position].ID
+		list[position] = r.descriptor(id)
+		if r.state == gossip.Dead && s.isForgotten(id) {
 			list[position].Accuser = s.self.ID // see isForgottenBySender
 		}
 	}
 
 	// Of the contacts, only those with a record need more than their ID. All other members have a record.
-	for r := range s.list.changed.all() {
-		if position, isContact := s.list.findContact(r.id); isContact {
+	for id, r := range s.list.changed.all() {
+		if position, isContact := s.list.findContact(id); isContact {
 			describeAt(position, r)
 		}
 	}
 	for position := s.list.contactCount; position < len(list); position++ {
-		r, _ := s.list.changed.find(list[position].ID)
-		describeAt(position, r)
+		describeAt(position, s.list.changed.find(list[position].ID))
 	}
 
 	if s.unconfirmed == nil {

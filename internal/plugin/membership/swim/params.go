@@ -22,6 +22,7 @@ type config struct {
 	likeDskit                                          bool // see dskit.go; it implies likeMemberlist
 
 	rosters   rosters
+	records   *recordTable
 	timeouts  map[timeoutKey]time.Duration   // the cache of suspicionTime
 	listSpace [maxAppended]gossip.Descriptor // scratch memory of sendNews
 }
@@ -219,6 +220,7 @@ func newConfig(v param.Values) *config {
 		likeMemberlist: followsMemberlist(v),
 		likeDskit:      v.Choice("rules") == "dskit",
 		tcpTimeout:     v.Duration("tcp_timeout"),
+		records:        newRecordTable(),
 		timeouts:       make(map[timeoutKey]time.Duration),
 	}
 

@@ -8,7 +8,7 @@ import (
 
 // PrefetchFields reads the node's own fields into the cache, for the simulator; see sim/members_prefetch.go.
 func (s *swim) PrefetchFields() int {
-	return int(s.self.ID) + s.list.contactCount + s.list.changed.used + s.list.passLeft +
+	return int(s.self.ID) + s.list.contactCount + s.list.changed.column + s.list.passLeft +
 		len(s.rings.nearest) + len(s.rings.watches) + len(s.reach.checks) + len(s.reach.silent) +
 		int(s.probe.target) + len(s.forOthers) + s.healthPenalty + len(s.news) + int(s.period.At()) + int(s.nextSync)
 }
@@ -25,9 +25,6 @@ func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	sum := r.peers.Prefetch() + s.list.contacts.Len()
 	if last := len(r.watches) - 1; last >= 0 {
 		sum += int(r.watches[0].id + r.watches[last].id + r.nearest[0].id)
-	}
-	if slots := s.list.changed.slots; len(slots) > 0 {
-		sum += int(slots[len(slots)/2].id)
 	}
 	return sum
 }

@@ -45,22 +45,3 @@ func TestTheQueueSendsTheNewestOfTheLeastSentUpdates(t *testing.T) {
 		require.Len(t, queue, len(slices.Concat(model...)))
 	}
 }
-
-func TestRecordsAreFoundWhileTheTableGrows(t *testing.T) {
-	for _, maxID := range []gossip.NodeID{0, 300, 100_000} {
-		table, added := records{maxID: maxID}, map[gossip.NodeID]bool{}
-		for i, index := range rand.New(rand.NewPCG(1, 2)).Perm(400) {
-			id := gossip.NodeID(index + 1)
-			if i == 390 {
-				id = 5000 // a member with a far higher ID joins
-			}
-			table.add(record{id: id, incarnation: uint32(id)}, details{by: id})
-			added[id] = true
-			for _, other := range []gossip.NodeID{id, 1, 77, 400, 401, 5000} {
-				r, d := table.find(other)
-				require.Equal(t, added[other], r != nil)
-				require.True(t, r == nil || r.incarnation == uint32(other) && d.by == other)
-			}
-		}
-	}
-}

@@ -7,35 +7,28 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// record is the part of a member's state that a node needs to decide that an update is not new. Records are kept small,
-// because under packet loss each packet has dozens of updates.
+// record is what a node has stored about a member.
 type record struct {
-	id               gossip.NodeID // 0 in a free slot
 	incarnation      uint32
 	accuser          gossip.NodeID // the latest node whose probe the suspected member has missed; or 0
 	state            gossip.MemberState
 	cause            gossip.Cause
 	isFullyConfirmed bool // the member's suspicion has all confirmations that the parameters ask for
-}
+	isStored         bool // false in an empty place of a row
 
-// details is the rest of a member's state, besides its record.
-type details struct {
-	since     time.Duration // when the member got its state, since the Unix epoch
 	by        gossip.NodeID // the node that reported the state; 0 if none did
-	review    uint32        // the number of the member's current entry in swim.reviews; its other entries are stale
+	since     time.Duration // when the member got its state, since the Unix epoch
 	suspicion *suspicion    // nil if there is none
 }
 
-func (r *record) descriptor() gossip.Descriptor {
-	return gossip.Descriptor{ID: r.id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
+// descriptor returns the entry for a packet. id is the member that the record is about.
+func (r *record) descriptor(id gossip.NodeID) gossip.Descriptor {
+	return gossip.Descriptor{ID: id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
 }
 
 // covers reports whether an update certainly says nothing new about the member. Most updates say nothing new. covers is
 // only a quick filter: if it returns false, the update may or may not be new.
 func (r *record) covers(d gossip.Descriptor) bool {
-	if r.id != d.ID {
-		return false
-	}
 	if d.Number != r.incarnation {
 		// An older incarnation is not new, except that it can revive a dead member; see isForgotten.
 		return d.Number < r.incarnation && r.state != gossip.Dead
@@ -43,106 +36,154 @@ func (r *record) covers(d gossip.Descriptor) bool {
 	return d.State == r.state && (d.Accuser == r.accuser || r.isFullyConfirmed)
 }
 
-// records is a hash table with linear probing, from which entries are never removed. When it holds a large fraction of
-// all IDs, it becomes an array that is indexed by ID. The zero value is empty.
-type records struct {
-	slots   []record
-	details []details     // details[i] belongs to slots[i]
-	used    int           // the number of records
-	maxID   gossip.NodeID // the highest ID of a member, as far as it is known
-	isByID  bool          // the slot of a member is its ID
+// recordTable holds the records of all nodes of a gossip.Arena.
+//
+// At any time, the updates in a network are about a few members, and reach all nodes. The table keeps the records of
+// such a member together in a row, which stays in the processor's cache during a simulation. A member of which only few
+// nodes have a record gets no row, since the row would be mostly empty. In particular, a real node has no rows.
+type recordTable struct {
+	nodes    []*records            // the records of each node that has joined, by column
+	columnOf map[gossip.NodeID]int // the position of a node in nodes
+
+	// rows has the row of each member by ID, or nil. A row is indexed by column, and may end before the last column.
+	rows    [][]record
+	withRow []gossip.NodeID       // the members that have a row
+	holders map[gossip.NodeID]int // for each other member, the number of nodes that have a record of it
 }
 
-// find returns the record of a member and its details, or nil. The pointers are valid until the next add.
-func (t *records) find(id gossip.NodeID) (*record, *details) {
-	if i := t.slotOf(id); i < len(t.slots) && t.slots[i].id != 0 {
-		return &t.slots[i], &t.details[i]
+func newRecordTable() *recordTable {
+	return &recordTable{columnOf: make(map[gossip.NodeID]int), holders: make(map[gossip.NodeID]int)}
+}
+
+// join gives a column to the records of a node, which must be empty. A node that has restarted gets the column of its
+// previous process.
+func (t *recordTable) join(node gossip.NodeID, c *records) {
+	column, hasRestarted := t.columnOf[node]
+	if hasRestarted {
+		t.nodes[column].clear()
+		t.nodes[column] = c
+	} else {
+		column = len(t.nodes)
+		t.columnOf[node] = column
+		t.nodes = append(t.nodes, c)
 	}
-	return nil, nil
+	c.column = column
+}
+
+// row returns the row of a member, or nil.
+func (t *recordTable) row(member gossip.NodeID) []record {
+	if int(member) >= len(t.rows) {
+		return nil
+	}
+	return t.rows[member]
+}
+
+// isWidelyHeld reports whether at least two nodes, and at least a quarter of all, have a record of a member.
+func (t *recordTable) isWidelyHeld(member gossip.NodeID) bool {
+	return t.holders[member] >= max(2, len(t.nodes)/4)
+}
+
+// addRow moves all records of a member into a new row.
+func (t *recordTable) addRow(member gossip.NodeID) {
+	row := make([]record, len(t.nodes))
+	for column, c := range t.nodes {
+		if r := c.withoutRow[member]; r != nil {
+			row[column] = *r
+			delete(c.withoutRow, member)
+		}
+	}
+
+	t.rows = extended(t.rows, int(member)+1)
+	t.rows[member] = row
+	t.withRow = append(t.withRow, member)
+	delete(t.holders, member)
+}
+
+// extended appends zero values to a list that is shorter than length.
+func extended[T any](list []T, length int) []T {
+	missing := max(length-len(list), 0)
+	return append(list, make([]T, missing)...)
+}
+
+// records is the part of a recordTable that belongs to one node.
+type records struct {
+	table      *recordTable
+	column     int                       // the node's place in each row; noColumn until the node joins
+	withoutRow map[gossip.NodeID]*record // the records of the members that have no row
+}
+
+// noColumn is beyond the end of every row.
+const noColumn = gossip.MaxNodeID
+
+// find returns the record of a member, or nil. The pointer is valid until the end of the current event.
+func (c *records) find(member gossip.NodeID) *record {
+	row := c.table.row(member)
+	if c.column >= len(row) {
+		return c.withoutRow[member]
+	}
+	if !row[c.column].isStored {
+		return nil
+	}
+	return &row[c.column]
+}
+
+// add stores and returns an initial record for a member that has none yet.
+func (c *records) add(member gossip.NodeID) *record {
+	t := c.table
+	if t.row(member) == nil && t.isWidelyHeld(member) {
+		t.addRow(member)
+	}
+
+	if row := t.row(member); row != nil {
+		row = extended(row, len(t.nodes))
+		row[c.column].isStored = true
+		t.rows[member] = row
+		return &row[c.column]
+	}
+
+	if c.withoutRow == nil {
+		c.withoutRow = make(map[gossip.NodeID]*record)
+	}
+	r := &record{isStored: true}
+	c.withoutRow[member] = r
+	t.holders[member]++
+	return r
+}
+
+// clear removes all records of the node.
+func (c *records) clear() {
+	for member := range c.withoutRow {
+		c.table.holders[member]--
+	}
+	for _, r := range c.all() {
+		*r = record{}
+	}
+	*c = records{table: c.table, column: noColumn}
 }
 
 // countCovered returns how many updates at the start of a list can be skipped, because their records cover them and
-// they are not about the sender. It looks only at the home slot of each member, and stops if the record is elsewhere.
-// Leaving out the search of slotOf lets the processor fetch many records at once.
-func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
+// they are not about the sender.
+func (c *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
 	for k, d := range updates {
-		i := t.home(d.ID)
-		if i >= len(t.slots) || !t.slots[i].covers(d) || d.ID == sender {
+		r := c.find(d.ID)
+		if r == nil || !r.covers(d) || d.ID == sender {
 			return k
 		}
 	}
 	return len(updates)
 }
 
-// home returns the slot where the search for a member begins. That slot is beyond the end of the table if the table is
-// empty, or is indexed by ID and too short for this ID.
-func (t *records) home(id gossip.NodeID) int {
-	const goldenRatio = 0x9e3779b9 // Fibonacci hashing
-	if t.isByID {
-		return int(id)
-	}
-
-	hash := uint64(uint32(id) * goldenRatio)
-	return int((hash * uint64(len(t.slots))) >> 32) // scales the 32-bit hash to the number of slots
-}
-
-// slotOf returns the slot of a member, or the free slot where the member belongs. That slot may be beyond the end of
-// the table.
-func (t *records) slotOf(id gossip.NodeID) int {
-	i := t.home(id)
-	for i < len(t.slots) && t.slots[i].id != id && t.slots[i].id != 0 {
-		i++
-		if i == len(t.slots) {
-			i = 0
-		}
-	}
-	return i
-}
-
-// add stores the record of a member that has none yet.
-func (t *records) add(r record, d details) {
-	t.used++
-	t.maxID = max(t.maxID, r.id)
-	if t.mustGrowFor(r.id) {
-		t.grow()
-	}
-
-	i := t.slotOf(r.id)
-	t.slots[i], t.details[i] = r, d
-}
-
-func (t *records) mustGrowFor(id gossip.NodeID) bool {
-	if t.isByID {
-		return int(id) >= len(t.slots)
-	}
-	return 2*t.used > len(t.slots) // more than half full
-}
-
-func (t *records) grow() {
-	old := *t
-	t.isByID = 5*t.used > int(t.maxID) // more than a fifth of all IDs have records
-	size := 3 * t.used                 // a hash table starts one third full
-	if t.isByID {
-		spare := int(t.maxID) / 16 // for members that join, which get the next IDs
-		size = int(t.maxID) + 1 + spare
-	}
-
-	t.slots = make([]record, size)
-	t.details = make([]details, size)
-	for r, d := range old.all() {
-		i := t.slotOf(r.id)
-		t.slots[i], t.details[i] = *r, *d
-	}
-}
-
-// all yields the records in no particular order.
-func (t *records) all() iter.Seq2[*record, *details] {
-	return func(yield func(*record, *details) bool) {
-		for i := range t.slots {
-			if t.slots[i].id == 0 {
-				continue
+// all yields the members that have a record, with their records, in no particular order.
+func (c *records) all() iter.Seq2[gossip.NodeID, *record] {
+	return func(yield func(gossip.NodeID, *record) bool) {
+		for _, member := range c.table.withRow {
+			r := c.find(member)
+			if r != nil && !yield(member, r) {
+				return
 			}
-			if !yield(&t.slots[i], &t.details[i]) {
+		}
+		for member, r := range c.withoutRow {
+			if !yield(member, r) {
 				return
 			}
 		}

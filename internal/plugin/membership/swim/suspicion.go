@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/minheap"
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/view"
 )
@@ -15,6 +16,7 @@ type suspicion struct {
 	by        gossip.NodeID     // the node that reported the outcome; 0 for this node
 	wasPinged bool              // the member was pinged directly, so the deadline is final
 	start     time.Duration
+	review    uint32 // the number of the suspicion's current entry in swim.reviews
 
 	// confirmers has all accusers except the latest, which is record.accuser. Each accuser after the first is a
 	// confirmation, so the length of this list is the number of confirmations.
@@ -24,13 +26,13 @@ type suspicion struct {
 // suspect handles a report d that a member is suspected. It begins a suspicion, or counts the report as a confirmation
 // of the current suspicion. by is the node that sent the report, or 0 if the report is this node's own.
 func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
-	r, info := s.list.ensureRecord(d.ID)
+	r := s.list.ensureRecord(d.ID)
 	if r.state.Gone() {
 		return
 	}
 
 	// A higher incarnation number restarts the suspicion. With likeMemberlist, the old timer keeps running instead.
-	x := info.suspicion
+	x := r.suspicion
 	isNew := x == nil || (d.Number > x.outcome.Number && !s.cfg.likeMemberlist)
 	switch {
 	case isNew:
@@ -61,21 +63,21 @@ func (s *swim) isConfirmation(r *record, x *suspicion, accuser gossip.NodeID) bo
 
 // isSuspected reports whether a member has a suspicion, which either suspect or doubt has begun.
 func (s *swim) isSuspected(id gossip.NodeID) bool {
-	_, info := s.list.changed.find(id)
-	return info != nil && info.suspicion != nil
+	r := s.list.changed.find(id)
+	return r != nil && r.suspicion != nil
 }
 
 // setSuspicion replaces the suspicion of a known member. If x is nil, the member's suspicion ends.
 func (s *swim) setSuspicion(id gossip.NodeID, x *suspicion) {
-	r, info := s.list.ensureRecord(id)
-	if info.suspicion != nil {
+	r := s.list.ensureRecord(id)
+	if r.suspicion != nil {
 		s.suspects--
 	}
 	if x != nil {
 		s.suspects++
 	}
 
-	info.suspicion = x
+	r.suspicion = x
 	r.accuser = 0
 	r.isFullyConfirmed = false
 }
@@ -117,8 +119,8 @@ type timeoutKey struct{ members, confirmed int32 }
 
 // doubt pings a member, and gives it one probe timeout to refute a report that it is dead or has left.
 func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descriptor) {
-	_, info := s.list.ensureRecord(outcome.ID)
-	if info.suspicion != nil && info.suspicion.wasPinged {
+	r := s.list.ensureRecord(outcome.ID)
+	if r.suspicion != nil && r.suspicion.wasPinged {
 		return
 	}
 
@@ -148,12 +150,29 @@ func (s *swim) scheduleReview(e gossip.MemberEnv, x *suspicion, deadline time.Du
 		at -= s.cfg.timeout
 	}
 
-	// The member's previous review stays in the heap. It is stale from now on, because its number is not info.review.
+	s.dropStaleReviews()
 	s.lastReview++
-	_, info := s.list.changed.find(x.outcome.ID)
-	info.review = s.lastReview
-	s.reviews.Push(at, s.lastReview, x.outcome.ID)
+	x.review = s.lastReview
+	s.reviews.Push(at, x.review, x.outcome.ID)
 	s.suspicionTimer.Advance(e, timerSuspicion, max(at, e.Now()))
+}
+
+// review is an entry of swim.reviews. Its Key is its time, its Order is its number, and its Value is the member.
+type review = minheap.Entry[time.Duration, gossip.NodeID]
+
+// isStale reports whether the suspicion of a review has ended, or has got a newer review.
+func (s *swim) isStale(entry review) bool {
+	x := s.list.changed.find(entry.Value).suspicion
+	return x == nil || x.review != entry.Order
+}
+
+// dropStaleReviews removes the stale reviews once they are the majority. Under packet loss, nearly all suspicions are
+// refuted within a second, but their reviews would stay in the heap until the longest suspicion timeout.
+func (s *swim) dropStaleReviews() {
+	const spare = 8 // a small heap costs less than its removals would
+	if len(s.reviews) > 2*s.suspects+spare {
+		s.reviews.DeleteFunc(s.isStale)
+	}
 }
 
 // reviewSuspicions handles the reviews that are due, and sets the timer for the next one. A review ends a suspicion,
@@ -161,19 +180,18 @@ func (s *swim) scheduleReview(e gossip.MemberEnv, x *suspicion, deadline time.Du
 func (s *swim) reviewSuspicions(e gossip.MemberEnv) {
 	for len(s.reviews) > 0 {
 		next := s.reviews[0]
-		at, number, id := next.Key, next.Order, next.Value
-		_, info := s.list.changed.find(id)
-		isStale := info.review != number
-		if !isStale && at > e.Now() {
-			s.suspicionTimer.Advance(e, timerSuspicion, at)
+		isStale := s.isStale(next)
+		if !isStale && next.Key > e.Now() {
+			s.suspicionTimer.Advance(e, timerSuspicion, next.Key)
 			return
 		}
 
 		s.reviews.Pop()
-		x := info.suspicion
-		if isStale || x == nil {
+		if isStale {
 			continue
 		}
+
+		x := s.list.changed.find(next.Value).suspicion
 		if s.cfg.verify && !x.wasPinged {
 			s.doubt(e, 0, x.outcome)
 		} else {

@@ -37,7 +37,7 @@ type swim struct {
 
 	suspects int // the number of members with a suspicion
 
-	// reviews has the times at which to review the suspicions of members. A suspicion may have ended by then.
+	// reviews has the times at which to review the suspicions of members. Some are stale; see isStale.
 	reviews    minheap.Heap[time.Duration, gossip.NodeID]
 	lastReview uint32 // the number of the review that was scheduled last; reviews are numbered from 1
 
@@ -73,6 +73,7 @@ const (
 
 func newSwim(cfg *config, contacts gossip.Peers) *swim {
 	s := &swim{cfg: cfg, list: memberList{contacts: contacts}}
+	s.list.changed = records{table: cfg.records, column: noColumn}
 	s.reach.interval = cfg.interval
 
 	neighbors := 2 * cfg.rings
