@@ -64,6 +64,22 @@ func (d *Design) MakeRuns(ctx context.Context, progress Progress) ([]*Run, error
 	return d.makeRuns(ctx, all.indexes(d), progress)
 }
 
+// MakeMoreRuns is like MakeRuns, but does not repeat the earlier runs. These must be all runs of a design that differs
+// only in having fewer runs.
+func (d *Design) MakeMoreRuns(ctx context.Context, earlier []Run, progress Progress) ([]*Run, error) {
+	perPoint := len(earlier) / len(d.Points)
+	isEarlier := func(index int) bool { return index%d.Runs < perPoint }
+	all := Shard{Number: 1, Count: 1}
+	missing := slices.DeleteFunc(all.indexes(d), isEarlier)
+
+	made, err := d.makeRuns(ctx, missing, progress)
+	for i := range earlier {
+		point, number := i/perPoint, i%perPoint
+		made[point*d.Runs+number] = &earlier[i]
+	}
+	return made, err
+}
+
 // makeRuns makes the runs with these indexes, until ctx ends. The result has an element for every run of the design,
 // ordered by point. The element is nil if the run was not made.
 func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress) ([]*Run, error) {

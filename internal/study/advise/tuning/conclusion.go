@@ -77,9 +77,8 @@ func (a Advice) changeSentence() string {
 // doubts returns a sentence if the runs are too few to rely on the recommendation.
 func (a Advice) doubts() []string {
 	const (
-		enoughRuns   = 20
-		enoughDeaths = 3 // if fewer runs had a pool death, a useless change passes with a probability above 5%
-		nextStep     = "; to confirm it, raise --runs in the command below."
+		enoughRuns = 20
+		nextStep   = "; to confirm it, raise --runs in the command below."
 	)
 	before := a.Start.Incident.Outcome.summary
 	runs := a.Recommended.Incident.Runs

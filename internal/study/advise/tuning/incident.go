@@ -21,7 +21,7 @@ func (s Settings) reconnectsRarely() bool { return s.Reconnect == 0 || s.Reconne
 // other goals. The search for the other goals must have run, because the remedies are based on its result.
 func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess assessor) (err error) {
 	base := a.final().Settings
-	if a.Start.Incident, err = r.replay(ctx, a.Start.Settings); err != nil {
+	if a.Start.Incident, err = r.replayStart(ctx); err != nil {
 		return err
 	}
 
@@ -87,10 +87,7 @@ func (a *Advice) firstRemedy(ctx context.Context, r *replayer, remedies []Settin
 // setClosest sets Closest to settings that miss some goal, unless they are those of the starting point.
 func (a *Advice) setClosest(ctx context.Context, r *replayer, s Settings, assess assessor) error {
 	if s == a.Start.Settings {
-		if a.Closest != nil {
-			a.Closest = new(a.Start) // the earlier copy lacks the incident
-		}
-		return nil
+		return a.endWithStart(ctx, r)
 	}
 
 	result, err := assess(s)
@@ -99,6 +96,17 @@ func (a *Advice) setClosest(ctx context.Context, r *replayer, s Settings, assess
 	}
 	result.Incident, err = r.replay(ctx, s)
 	a.Closest = &result
+	return err
+}
+
+// endWithStart completes the replay of the starting point, since the advice now rests on it.
+func (a *Advice) endWithStart(ctx context.Context, r *replayer) (err error) {
+	if a.Start.Incident.Runs < r.runs {
+		a.Start.Incident, err = r.replay(ctx, a.Start.Settings)
+	}
+	if a.Closest != nil {
+		a.Closest = new(a.Start) // the earlier copy lacks the incident
+	}
 	return err
 }
 

@@ -46,6 +46,14 @@ const (
 	incidentBudget                   = 3e7
 	minIncidentRuns, maxIncidentRuns = 6, 40
 
+	// To show that the old settings fail, a third of the budget is usually enough; see replayStart.
+	firstBudget  = incidentBudget / 3
+	minFirstRuns = 4
+
+	// enoughDeaths is the number of runs with a pool death that show a failure. After fewer such runs, a useless change
+	// passes its replay with a probability above 5%.
+	enoughDeaths = 3
+
 	// endlessFaultTime is how long a fault without an end is replayed, unless --until is given.
 	endlessFaultTime = 5 * time.Minute
 
@@ -63,8 +71,11 @@ type replayer struct {
 	question Question // the question of net, possibly about other members
 	options  Options
 	wording  incident.Context
-	runs     int
 	notes    []string // the notes on the faults that touch nothing in the first run
+
+	runs      int              // the number of runs of a replay
+	firstRuns int              // the number of runs with which the replay of the starting point begins
+	startRuns []experiment.Run // the runs of the starting point that have been made so far
 
 	members   []int           // the members to protect, in the first run
 	length    time.Duration   // the length of the incident
@@ -72,7 +83,7 @@ type replayer struct {
 	faultsEnd bool            // all faults end within length, so the pool can recover
 }
 
-// newReplayer checks the incident, and makes one run to see how many runs the budget allows.
+// newReplayer checks the incident, and makes the first runs of the starting point to see how many runs the budget allows.
 func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Options) (*replayer, error) {
 	r := &replayer{net: n, question: n.question, options: o, faultsEnd: true}
 	r.wording = incident.Context{Names: nodename.FromFile(whole.File), Unit: "s", HasAmong: n.question.Among != ""}
@@ -94,19 +105,23 @@ func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Opti
 	}
 
 	c := n.newChecker(n.start, n.nodes, o)
-	runs, err := c.run(ctx, "the incident", c.simulation(1, r.words(c, 0), "false_alarms"))
+	runs, err := c.run(ctx, "the incident", r.simulation(c, minFirstRuns))
 	if err != nil {
 		return nil, err
 	}
+	r.startRuns = runs
+
+	atLastPoint := runs[len(runs)-minFirstRuns] // a list may begin with a value that does nothing
 	for number, typed := range n.question.Faults {
-		reason, isIdle := runs[len(runs)-1].IdleFaults[number] // a list may begin with a value that does nothing
-		if isIdle {
+		if reason, isIdle := atLastPoint.IdleFaults[number]; isIdle {
 			r.notes = append(r.notes, reason.Note(typed))
 		}
 	}
 
-	affordable := int(incidentBudget / sumOf(runs, "events"))
-	r.runs = max(min(affordable, maxIncidentRuns), minIncidentRuns, n.question.Runs)
+	eventsPerRun := sumOf(runs, "events") / minFirstRuns
+	affordable := func(budget float64) int { return min(int(budget/eventsPerRun), maxIncidentRuns) }
+	r.runs = max(affordable(incidentBudget), minIncidentRuns, n.question.Runs)
+	r.firstRuns = max(affordable(firstBudget), minFirstRuns, n.question.Runs)
 	return r, nil
 }
 
@@ -146,19 +161,50 @@ func (r *replayer) words(c checker, extra time.Duration) []string {
 	return append(r.question.incidentWords(), "--until", wholeSeconds(length))
 }
 
+// simulation returns the command that replays the incident with the settings of a checker.
+func (r *replayer) simulation(c checker, runs int) Simulation {
+	return c.simulation(runs, r.words(c, 0), "false_alarms", "member_bandwidth")
+}
+
+// replayStart simulates the incident with the starting point. It stops after the first runs if these show that the
+// settings fail, because further runs would not change the advice. A rare lasting split would, so if the settings
+// allow one, it makes all runs.
+func (r *replayer) replayStart(ctx context.Context) (*IncidentCheck, error) {
+	start := r.net.start
+	if r.firstRuns == r.runs || start.reconnectsRarely() {
+		return r.replay(ctx, start)
+	}
+
+	check, err := r.replayWith(ctx, r.net.newChecker(start, r.net.nodes, r.options), r.firstRuns)
+	if err != nil || check.Outcome.summary.PoolRuns >= enoughDeaths {
+		return check, err
+	}
+	return r.replay(ctx, start)
+}
+
 // replay simulates the incident with the given settings.
 func (r *replayer) replay(ctx context.Context, s Settings) (*IncidentCheck, error) {
-	return r.replayWith(ctx, r.net.newChecker(s, r.net.nodes, r.options))
+	return r.replayWith(ctx, r.net.newChecker(s, r.net.nodes, r.options), r.runs)
 }
 
 // try is like replay, but fails with errPoolDeath at the first pool death.
 func (r *replayer) try(ctx context.Context, s Settings) (*IncidentCheck, error) {
 	c := r.net.newChecker(s, r.net.nodes, r.options)
 	c.fatalRuns = 1
-	return r.replayWith(ctx, c)
+	return r.replayWith(ctx, c, r.runs)
 }
 
-func (r *replayer) replayWith(ctx context.Context, c checker) (*IncidentCheck, error) {
+// run returns the runs of a command from r.simulation. It makes each run of the starting point only once.
+func (r *replayer) run(ctx context.Context, c checker, what string, s Simulation) (_ []experiment.Run, err error) {
+	if c.Settings != r.net.start || c.fatalRuns > 0 {
+		return c.run(ctx, what, s)
+	}
+	r.startRuns, err = c.runMore(ctx, what, s, r.startRuns)
+	return r.startRuns, err
+}
+
+// replayWith makes count runs of the incident with the settings of a checker.
+func (r *replayer) replayWith(ctx context.Context, c checker, count int) (*IncidentCheck, error) {
 	var changes []string
 	for _, change := range c.changesFrom(r.net.start) {
 		changes = append(changes, r.net.system.nameOf(change)+"="+change.New)
@@ -166,8 +212,8 @@ func (r *replayer) replayWith(ctx context.Context, c checker) (*IncidentCheck, e
 	what := cmp.Or(strings.Join(changes, " "), "the incident")
 
 	words := r.words(c, 0)
-	check := &IncidentCheck{Simulation: c.simulation(r.runs, words, "false_alarms", "member_bandwidth")}
-	runs, err := c.run(ctx, what, check.Simulation)
+	check := &IncidentCheck{Simulation: r.simulation(c, count)}
+	runs, err := r.run(ctx, c, what, check.Simulation)
 	if err != nil {
 		return nil, err
 	}
@@ -178,7 +224,7 @@ func (r *replayer) replayWith(ctx context.Context, c checker) (*IncidentCheck, e
 	mayLast := stillDead >= usualStillDead || (stillDead > 0 && r.net.start.reconnectsRarely())
 	if r.faultsEnd && mayLast {
 		words = r.words(c, recoveryTime)
-		runs, err = c.run(ctx, what, c.simulation(r.runs, words, "still_dead"))
+		runs, err = c.run(ctx, what, c.simulation(count, words, "still_dead"))
 		if err != nil {
 			return nil, err
 		}
@@ -186,7 +232,7 @@ func (r *replayer) replayWith(ctx context.Context, c checker) (*IncidentCheck, e
 
 	metrics := metricWords("pool_deaths", "private_deaths", "still_dead", "member_bandwidth")
 	check.Outcome = Outcome{
-		Simulation:    c.command(r.runs, words, c.runWords(r.runs), metrics),
+		Simulation:    c.command(count, words, c.runWords(count), metrics),
 		PoolDeaths:    meanOf(runs, "pool_deaths"),
 		PrivateDeaths: meanOf(runs, "private_deaths"),
 		StillDead:     meanOf(runs, "still_dead"),

@@ -52,6 +52,12 @@ var errPoolDeath = errors.New("the pool declared a live member dead")
 
 // run returns the runs of a simulation, at all its points. what names the simulation in errors and progress reports.
 func (c checker) run(ctx context.Context, what string, s Simulation) ([]experiment.Run, error) {
+	return c.runMore(ctx, what, s, nil)
+}
+
+// runMore is like run, but reuses the earlier runs of the same simulation, if it had fewer runs then.
+func (c checker) runMore(ctx context.Context, what string, s Simulation, earlier []experiment.Run) (
+	[]experiment.Run, error) {
 	sweep, err := c.net.sweep.Variant(s.Args[1:]...)
 	if err != nil {
 		return nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
@@ -67,7 +73,7 @@ func (c checker) run(ctx context.Context, what string, s Simulation) ([]experime
 		design.Make = failAfterPoolDeaths(c.fatalRuns)
 	}
 
-	made, err := design.MakeRuns(ctx, func(done, total int, running float64) {
+	made, err := design.MakeMoreRuns(ctx, earlier, func(done, total int, running float64) {
 		if c.Progress != nil {
 			c.Progress(what, done, total, running)
 		}
