@@ -56,7 +56,7 @@ type Figure struct {
 // million steps.
 //
 // The same graph gives the same description on every run. Describe takes a fraction of a second for a thousand nodes,
-// and about ten seconds for a sparse graph with a million nodes.
+// and about five seconds for a sparse graph with a million nodes.
 func Describe(g *Graph, exact bool) Description { return describe(g, effortFor(exact)) }
 
 func describe(g *Graph, e effort) Description {
@@ -74,6 +74,7 @@ func describe(g *Graph, e effort) Description {
 		return d
 	}
 
+	g = forMeasuring(g)
 	d.Diameter, d.MeanPathLength = distances(g, count, e)
 	d.Clustering, d.Transitivity = clustering(g, e)
 	d.Connectivity = connectivity(g, count, e)
@@ -87,7 +88,7 @@ func Diameter(g *Graph, exact bool) Figure {
 		return Describe(g, exact).Diameter // Describe takes no time for a complete graph
 	}
 	_, components := labelComponents(g)
-	diameter, _ := distances(g, components, effortFor(exact))
+	diameter, _ := distances(forMeasuring(g), components, effortFor(exact))
 	return diameter
 }
 

@@ -10,7 +10,7 @@ import (
 //
 // A connected graph without a cut node has a connectivity of at least 2. The minimum degree is an upper bound, because
 // removing all neighbors of a node cuts the node off. So the expensive fanCount is needed only if the minimum degree
-// is 3 or more.
+// is 3 or more. Most graphs whose nodes all have the degree 3 pass a test that takes almost linear time.
 func connectivity(g *Graph, components int, e effort) Figure {
 	if components > 1 {
 		return Figure{Exact: true, How: "the graph is disconnected"}
@@ -18,10 +18,15 @@ func connectivity(g *Graph, components int, e effort) Figure {
 	if len(CutNodes(g)) > 0 {
 		return Figure{Value: 1, Exact: true}
 	}
-	if minDegree := degrees(g).Min; minDegree > 2 {
-		return newFanCount(g, minDegree, e).run()
+
+	degree := degrees(g)
+	switch {
+	case degree.Min <= 2:
+		return Figure{Value: 2, Exact: true}
+	case isCubic(degree) && !mayHaveTwoEdgeCut(g):
+		return Figure{Value: 3, Exact: true}
 	}
-	return Figure{Value: 2, Exact: true}
+	return newFanCount(g, degree.Min, e).run()
 }
 
 // fanCount finds the vertex connectivity by counting disjoint paths. For any order of the nodes, the graph

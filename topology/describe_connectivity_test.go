@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // hypercube returns the edges of the d-dimensional hypercube whose first node is the given one.
@@ -64,6 +65,33 @@ func TestConnectivityOfFamilies(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			assert.Equal(t, Figure{Value: test.want, Exact: true}, connectivity(test.g, 1, usualEffort()))
 		})
+	}
+}
+
+func TestTheTestForCubicGraphsAgreesWithCountingPaths(t *testing.T) {
+	graphsWith := map[float64]int{}
+	for seed := range uint64(600) {
+		g, err := Generate(Spec{Kind: Random, N: 8 + 2*int(seed%8), Seed: seed})
+		require.NoError(t, err)
+		if len(CutNodes(g)) > 0 {
+			continue
+		}
+
+		want := newFanCount(g, 3, usualEffort()).run().Value
+		require.Equal(t, want == 2, mayHaveTwoEdgeCut(g), "seed %d", seed)
+		graphsWith[want]++
+	}
+	assert.Greater(t, graphsWith[2], 20)
+	assert.Greater(t, graphsWith[3], 20)
+}
+
+func TestTheSearchOrderChangesNoExactFigure(t *testing.T) {
+	twoParts := append(hypercube(4, 20), circulant(17, 2)...) // nodes 18 and 19 have no edges
+	for _, g := range []*Graph{shape(t, 35, twoParts...), shape(t, 99, circulant(99, 3)...)} {
+		want, got := Describe(g, true), Describe(inSearchOrder(g), true)
+		assert.InDelta(t, want.SpectralGap.Value, got.SpectralGap.Value, 1e-9)
+		got.SpectralGap.Value = want.SpectralGap.Value
+		assert.Equal(t, want, got)
 	}
 }
 

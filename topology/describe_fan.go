@@ -12,25 +12,31 @@ type fan struct {
 	limit   int32   // the targets are the nodes whose rank is below this limit
 	blocked int32   // a node that no path may enter; none if all nodes are allowed
 
-	source int32   // the node at which all paths start
-	found  int     // the number of paths so far
-	prev   []int32 // the predecessor of each node on its path, by node index; none for a node on no path
-	onPath []int32 // all nodes that are or were on a path, so that count can reset their entries in prev
+	source int32     // the node at which all paths start
+	found  int       // the number of paths so far
+	nodes  []fanNode // the state of each node, by node index
+	onPath []int32   // all nodes that are or were on a path, so that count can reset their predecessors
 
-	// The search for an augmenting path treats entering a node and leaving a node as separate steps, which alternate.
-	// If it enters a node that is on no path, it leaves that same node. If it enters a node that is already on a path,
-	// it cannot pass through. It then goes one edge back along that path, and leaves the predecessor instead.
-	cameFrom []int32 // cameFrom[v] is the node that the search left to enter v; none if v was not entered
-	leftBy   []int32 // leftBy[u] is the node that the search entered just before leaving u; none if u was not left
-	entered  []int32 // the nodes that the search has entered
-	queue    []int32 // the nodes that the search has left or will leave
+	entered []int32 // the nodes that the search has entered
+	queue   []int32 // the nodes that the search has left or will leave
 
 	steps int64 // the number of neighbors visited in all searches
 }
 
+// fanNode is the state of a node in a fan. A search reads its fields together, and mostly waits for memory.
+//
+// The search for an augmenting path treats entering a node and leaving a node as separate steps, which alternate. If it
+// enters a node that is on no path, it leaves that same node. If it enters a node that is already on a path, it cannot
+// pass through. It then goes one edge back along that path, and leaves the predecessor instead.
+type fanNode struct {
+	prev     int32 // the predecessor of this node on its path; none if it is on no path
+	cameFrom int32 // the node that the search left to enter this node; none if it was not entered
+	leftBy   int32 // the node that the search entered just before leaving this node; none if it was not left
+}
+
 func newFan(g *Graph) *fan {
-	nowhere := slices.Repeat([]int32{none}, g.Len())
-	return &fan{g: g, prev: nowhere, cameFrom: slices.Clone(nowhere), leftBy: slices.Clone(nowhere)}
+	unused := fanNode{prev: none, cameFrom: none, leftBy: none}
+	return &fan{g: g, nodes: slices.Repeat([]fanNode{unused}, g.Len())}
 }
 
 // count returns how many paths a fan from the source has, up to atMost.
@@ -43,18 +49,18 @@ func (f *fan) count(source int32, atMost int) int {
 	}
 
 	for _, v := range f.onPath {
-		f.prev[v] = none
+		f.nodes[v].prev = none
 	}
 	f.onPath = f.onPath[:0]
 	return f.found
 }
 
 func (f *fan) isTarget(v int32) bool { return f.rank[v] < f.limit }
-func (f *fan) isUsed(v int32) bool   { return f.prev[v] != none }
+func (f *fan) isUsed(v int32) bool   { return f.nodes[v].prev != none }
 
 // extend puts v on a path, after u.
 func (f *fan) extend(u, v int32) {
-	f.prev[v] = u
+	f.nodes[v].prev = u
 	f.onPath = append(f.onPath, v)
 }
 
@@ -116,21 +122,21 @@ func (f *fan) augment() bool {
 
 	// Follow the augmenting path from its end back to the source, and update the predecessors.
 	for v := end; v != none; {
-		u := f.cameFrom[v]
+		u := f.nodes[v].cameFrom
 		if u == v {
-			f.prev[v] = none // the search went backward through v (see search), so v drops out of its path
+			f.nodes[v].prev = none // the search went backward through v (see search), so v drops out of its path
 		} else {
 			f.extend(u, v)
 		}
-		v = f.leftBy[u]
+		v = f.nodes[u].leftBy
 	}
 
 	// Reset the state of the search.
 	for _, v := range f.entered {
-		f.cameFrom[v] = none
+		f.nodes[v].cameFrom = none
 	}
 	for _, v := range f.queue {
-		f.leftBy[v] = none
+		f.nodes[v].leftBy = none
 	}
 	f.entered = f.entered[:0]
 	return end != none
@@ -141,7 +147,7 @@ func (f *fan) search() int32 {
 	f.queue = append(f.queue[:0], f.source)
 	for head := 0; head < len(f.queue); head++ {
 		u := f.queue[head]
-		if f.isUsed(u) && f.cameFrom[u] == none {
+		if f.isUsed(u) && f.nodes[u].cameFrom == none {
 			// The search has come to u backward along a path, and may go further back to the predecessor of u. This
 			// step is recorded as entering u from u itself.
 			f.enter(u, u)
@@ -151,11 +157,11 @@ func (f *fan) search() int32 {
 		f.steps += int64(len(row))
 		for _, w := range row {
 			isAllowed := w != f.source && w != f.blocked
-			wasEntered := f.cameFrom[w] != none
+			wasEntered := f.nodes[w].cameFrom != none
 			if !isAllowed || wasEntered {
 				continue
 			}
-			if f.prev[w] == u {
+			if f.nodes[w].prev == u {
 				continue // a path already uses the edge from u to w
 			}
 
@@ -171,15 +177,15 @@ func (f *fan) search() int32 {
 // enter records that the search enters the node w. It queues the node that the search leaves next: w itself, or the
 // predecessor of w if w is on a path.
 func (f *fan) enter(w, from int32) {
-	f.cameFrom[w] = from
+	f.nodes[w].cameFrom = from
 	f.entered = append(f.entered, w)
 
 	next := w
 	if f.isUsed(w) {
-		next = f.prev[w]
+		next = f.nodes[w].prev
 	}
-	if next != f.source && f.leftBy[next] == none {
-		f.leftBy[next] = w
+	if next != f.source && f.nodes[next].leftBy == none {
+		f.nodes[next].leftBy = w
 		f.queue = append(f.queue, next)
 	}
 }
