@@ -26,8 +26,8 @@ type members struct {
 	canRecover    bool  // the faults end; see LastFaultEnd
 	accused       idSet // the members that any node has ever listed as suspect, as dead or as left
 
-	idle       packetCount // the membership packets of the second half of the settle time
-	idleLength int64       // the length of the second half of the settle time, in ns
+	idle       packetCount // the membership packets at the end of the settle time
+	idleLength int64       // the time that idle covers, in ns
 }
 
 // maxIdlePeriods is how long we wait for the membership to recover, counted from the last fault or delivery, before we

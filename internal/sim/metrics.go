@@ -245,13 +245,13 @@ var metrics = [...]Metric{
 		"membership: bytes sent per live node and second, including IP, UDP and TCP headers, averaged over " +
 			"the run; for a membership that models a real system, in the encoding of that system"},
 	{"member_idle_load", "packets", "idle membership packets per node and period", common, membership.simulated(),
-		"membership: member_load in the second half of the warm-up (--settle), so without faults and " +
-			"independent of the length of the run"},
+		"membership: member_load in the second half of the warm-up (--settle), or with phi and many nodes in " +
+			"its last 12 periods; so without faults, and independent of the length of the run"},
 	{"member_idle_bytes", "bytes", "idle membership bytes per node and period", common, membership.simulated(),
-		"membership: member_bytes in the second half of the warm-up (--settle)"},
+		"membership: member_bytes in the same time as member_idle_load"},
 	{"member_idle_bandwidth", "B/node/s", "idle membership bytes per node and second", common,
 		membership.simulated(),
-		"membership: member_bandwidth in the second half of the warm-up (--settle)"},
+		"membership: member_bandwidth in the same time as member_idle_load"},
 	{"member_messages", "packets", "membership packets sent", common, membership.simulated(),
 		"membership: total membership packets sent"},
 	{"between_membership", "packets", "membership packets sent between zones", common,

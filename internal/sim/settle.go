@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
 )
 
@@ -28,7 +29,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.isDirect = sendsDirectly(s.cfg)
 	s.epoch -= time.Duration(length) // setClockBack adds the length again
 
-	// The packets of the first half do not count in the metrics. If packets are sent directly, their delays do not
+	// The first packets do not count in the metrics. If packets are sent directly, their delays do not
 	// depend on their sizes either. Nothing then needs the sizes, so the tally skips these packets.
 	s.tally.skipSent = s.isDirect
 	if s.members.on {
@@ -37,15 +38,21 @@ func (s *simulation) settle(ctx context.Context) error {
 	if protocol.Settle() > 0 {
 		s.startFounders(ctx)
 	}
-	s.runNodesUntil(ctx, length/2)
+	idleLength := length - length/2
+	if SamplesWarmUp(protocol, s.n-len(cfg.Faults.Newcomers()), cfg.Network, time.Duration(length)) {
+		unsampled := UnsampledPeriods * int64(protocol.Period())
+		s.sampleUntil(length - unsampled)
+		idleLength = unsampled / 2
+	}
+	s.runNodesUntil(ctx, length-idleLength)
 
-	// The packets of the second half are the idle load.
+	// The remaining packets are the idle load.
 	s.tally.membership = packetCount{}
 	s.tally.skipSent = false
 	s.runNodesUntil(ctx, length)
 	s.batches.flush()
 	s.members.idle = s.tally.membership
-	s.members.idleLength = length - length/2
+	s.members.idleLength = idleLength
 
 	s.cfg, s.carrier = cfg, carrier
 	s.isDirect = sendsDirectly(cfg)
@@ -59,6 +66,29 @@ func (s *simulation) settle(ctx context.Context) error {
 		}
 	}
 	return ctx.Err()
+}
+
+// UnsampledPeriods is the length of the end of a sampled warm-up, in which the nodes gossip about all members. The first
+// half lets that gossip reach its steady state, and the second half measures the idle load.
+const UnsampledPeriods = 24
+
+// SamplesWarmUp reports whether a warm-up of the given length uses gossip.WarmUpSampler.
+//
+// The sample stands for the other members only if all have the same latencies. With regions, it would shift the
+// detection times of chitchat by 3%. Under a rate limit, the smaller packets would arrive sooner.
+func SamplesWarmUp(p *gossip.Protocol, founders int, network link.Settings, length time.Duration) bool {
+	isLong := length >= 2*UnsampledPeriods*p.Period()
+	hasRegions := network.Table != nil || network.Between != link.Latency{}
+	return p.CanSampleWarmUp(founders) && isLong && !hasRegions && !network.HasRateLimit()
+}
+
+// sampleUntil makes the founders sample their members until the time end.
+func (s *simulation) sampleUntil(end int64) {
+	for i := range uint32(s.n) {
+		if sampler, ok := s.nodes[i].Peers().(gossip.WarmUpSampler); ok && !s.faults.down(i) {
+			sampler.SampleUntil(s.epoch + time.Duration(end))
+		}
+	}
 }
 
 // startFounders starts the protocol on all nodes that are not absent. A new core assumes that all its links are up, so

@@ -56,6 +56,13 @@ type AccrualDetector interface {
 	Phi(id NodeID, now time.Duration) (_ float64, known bool)
 }
 
+// WarmUpSampler is a Membership that can save work in the warm-up of a simulation, by gossiping about only a sample of
+// the members. Its packets are then smaller than usual. See MembershipSetup.SampledFrom.
+type WarmUpSampler interface {
+	// SampleUntil is called after the Join of each founder. end is the same for all.
+	SampleUntil(end time.Duration)
+}
+
 // MemberDescriber is a Membership that can explain its state to the web UI, see MembershipSetup.DescribesNodes.
 type MemberDescriber interface {
 	DescribeMember(e MemberEnv) string
@@ -145,6 +152,9 @@ type MembershipSetup struct {
 
 	// SettlePeriods is the number of periods that the membership needs to converge; 0 if it has no such need.
 	SettlePeriods int
+
+	// SampledFrom is the least number of nodes for which a simulation uses WarmUpSampler; 0 means never.
+	SampledFrom int
 
 	// LongestDetection, unless nil, returns how many periods a node may need to declare a crashed member dead, in
 	// a network of the given size. A simulation waits that long.

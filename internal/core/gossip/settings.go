@@ -209,6 +209,12 @@ func (p *Protocol) SettlePeriods() int {
 	return cmp.Or(p.membershipSetup.SettlePeriods, usual)
 }
 
+// CanSampleWarmUp reports whether the membership is a WarmUpSampler, and a network has enough nodes to use that.
+func (p *Protocol) CanSampleWarmUp(nodes int) bool {
+	least := p.membershipSetup.SampledFrom
+	return least > 0 && nodes >= least
+}
+
 // DependsOnWarmup reports whether the membership keeps statistics that need time to converge, such as the mean time
 // between two heartbeats.
 func (p *Protocol) DependsOnWarmup() bool {

@@ -73,11 +73,13 @@ func (s Settings) HasFixedLatency() bool {
 // simulator have to keep them in order.
 func (s Settings) CanReorder() bool { return !s.HasFixedLatency() && !s.PerLink }
 
+// HasRateLimit reports whether the delay of a packet depends on its size.
+func (s Settings) HasRateLimit() bool { return s.Bandwidth > 0 || s.Uploads != nil }
+
 // HasDelays reports whether any setting concerns time. Such a setting has no meaning in synchronous rounds.
 func (s Settings) HasDelays() bool {
 	hasLatency := s.LongestLatency() > 0 || s.Table != nil
-	hasRateLimit := s.Bandwidth > 0 || s.Uploads != nil
-	return hasLatency || hasRateLimit || s.PerLink || s.Datagrams
+	return hasLatency || s.HasRateLimit() || s.PerLink || s.Datagrams
 }
 
 // Conditions say what happens to a packet from one node to another, besides its latency.

@@ -215,7 +215,11 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 		suspectedFraction := min(periods*failedProbes(s.Links.Loss), 1)
 		memory += n * n * suspectedFraction * memoryPerSuspect
 	}
-	periodsWithSettling := periods + float64(s.Protocol.SettlePeriods())
+	settlePeriods := s.Protocol.SettlePeriods()
+	if sim.SamplesWarmUp(s.Protocol, s.Topology.N, s.Links, time.Duration(settlePeriods)*s.Protocol.Period()) {
+		settlePeriods = sim.UnsampledPeriods
+	}
+	periodsWithSettling := periods + float64(settlePeriods)
 	runTime += n * n * periodsWithSettling * float64(pairTimePerPeriod)
 	return int64(min(memory, maxAddedEstimate)), time.Duration(min(runTime, maxAddedEstimate))
 }

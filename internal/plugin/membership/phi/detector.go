@@ -41,10 +41,10 @@ func (c *config) phiOf(s *status, now time.Duration) float64 {
 // longestDetection returns the number of cycles after which a silent member is declared dead if it has the largest
 // possible mean gap. It adds some cycles in which the member's last heartbeat reaches all nodes.
 func (c *config) longestDetection(int) float64 {
-	const spreadCycles = 20
+	const lastHeartbeatCycles = 20
 	maxMeanGap := max(c.maxGap, c.initialGap)
 	cyclesPerGap := float64(maxMeanGap / c.interval)
-	return spreadCycles + c.threshold*c.gapsPerPhi*cyclesPerGap
+	return lastHeartbeatCycles + c.threshold*c.gapsPerPhi*cyclesPerGap
 }
 
 // Phi implements gossip.AccrualDetector.

@@ -9,4 +9,5 @@
 //   - list.go has the list of members, and join.go lets a node join a running network.
 //   - tokens.go has the owners of the tokens on the ring, and evicts members from the ring.
 //   - size.go estimates the sizes that the packets have in the real systems.
+//   - warmup.go saves most of the work in the warm-up of a large simulation.
 package phi

@@ -31,7 +31,7 @@ func newKind(name, verb string) *gossip.PacketKind {
 }
 
 func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
-	l := &p.list
+	l := p.exchanged()
 	body := new(Body)
 
 	// The digest omits unknown members, which have the version 0. Every unknown member is in p.dead, so if p.dead is
@@ -81,11 +81,12 @@ func (p *phi) workspace() workspace {
 
 // receiveSyn compares the digest of a Syn with the node's list, and sends the Ack.
 func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
-	l := &p.list
+	l := p.exchanged()
 	w := p.workspace()
 	theirs, unknown := l.align(syn.digest, w.theirs)
-	own, _ := l.index(p.self)
-	p.supersede(e, theirs[own])
+	if own, _ := p.list.index(p.self); own < len(l.ids) {
+		p.supersede(e, theirs[own])
+	}
 
 	newer, older := compare(l.versions, theirs, w.newer, w.older)
 	r := p.statesAt(newer, theirs)
@@ -106,7 +107,7 @@ func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
 
 // align rearranges the versions of a digest, so that theirs[i] is the version of the member at position i of the list,
 // or 0. The result may use the memory of space. align also returns the members of the digest that the list lacks.
-func (l *memberList) align(digest versionList, space []version) (theirs []version, unknown []gossip.NodeID) {
+func (l *versionList) align(digest versionList, space []version) (theirs []version, unknown []gossip.NodeID) {
 	sharesIDs := len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0] // the same slice; see setIDs
 	if sharesIDs {
 		return digest.versions, nil
@@ -147,7 +148,7 @@ func compare(ours, theirs []version, newer, older []int32) (_, _ []int32) {
 }
 
 // pick returns the IDs and the versions at the given positions.
-func (l *memberList) pick(positions []int32) versionList {
+func (l *versionList) pick(positions []int32) versionList {
 	picked := versionList{ids: make([]gossip.NodeID, len(positions)), versions: make([]version, len(positions))}
 	ids, versions := l.ids, l.versions[:len(l.ids)] // equal lengths save a bounds check
 	for k, i := range positions {

@@ -22,7 +22,8 @@ type config struct {
 	lastIDs     []gossip.NodeID           // the slice of IDs that nodes share; see setIDs
 	usualTokens map[gossip.NodeID]*tokens // the cache of usualTokensOf
 	workspace   workspace
-	risen       versionList // scratch memory of takeHeartbeats
+	samplingEnd time.Duration // when the nodes stop sampling; see warmup.go
+	risen       versionList   // scratch memory of takeHeartbeats
 }
 
 // The systems whose heartbeat rules, transport and packet sizes the membership can model.
@@ -83,6 +84,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		New:              func(contacts gossip.Peers) gossip.Membership { return &phi{cfg: cfg, contacts: contacts} },
 		Period:           cfg.interval,
 		SettlePeriods:    warmupCycles(v),
+		SampledFrom:      sampledFrom,
 		SystemSize:       cassandraSize,
 		LongestDetection: cfg.longestDetection,
 		PairBytes:        pairBytes,

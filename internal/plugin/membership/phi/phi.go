@@ -25,6 +25,7 @@ type phi struct {
 	cycle      gossip.Alarm
 	quietUntil time.Duration // the time before which no member is declared dead; see notePause
 	worst      status        // a status whose phi is at least that of any member; see updateWorst
+	stage      warmUpStage   // only for simulations; see warmup.go
 }
 
 func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
@@ -120,11 +121,16 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 	}
 
 	p.cycle.Set(e, view.PeriodTimer, e.Now()+p.cfg.interval)
+	p.endSamplingIfDue(e.Now())
 	p.raiseHeartbeat()
 	p.sendSyn(e, p.drawPartners(e)...)
 
 	p.notePause(e.Now(), e.Now()-dueAt)
-	p.convict(e)
+	if p.stage == notSampled {
+		p.convict(e)
+	} else {
+		p.continueWarmUp(e.Now())
+	}
 	p.expireJoinRequests(e)
 }
 
@@ -157,6 +163,7 @@ func (p *phi) drawPartners(e gossip.MemberEnv) []gossip.NodeID {
 func withChance(e gossip.MemberEnv, k, n int) bool { return e.Rand().IntN(n) < k }
 
 func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
+	p.endSamplingIfDue(e.Now())
 	if p.cfg.likeChitchat { // chitchat also counts each received packet as a heartbeat
 		p.raiseHeartbeat()
 	}
