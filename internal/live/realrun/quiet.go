@@ -73,6 +73,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	}
 
 	_, hasInterval := p.Protocol.Interval() // the protocol has cycles or heartbeats
+	quietTime := p.quietTime()
 	var last wire.Traffic
 	quietSince := time.Now()
 	return p.poll(ctx, func() (bool, error) {
@@ -94,7 +95,7 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 			quietSince = time.Now()
 		}
 
-		extraQuiet := askedAt.Sub(quietSince) - p.quietTime() // by how much the quiet period exceeds what is needed
+		extraQuiet := askedAt.Sub(quietSince) - quietTime // by how much the quiet period exceeds what is needed
 		if extraQuiet < 0 {
 			return false, nil
 		}
@@ -187,12 +188,12 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 // for a packet that waits for its batch or is in flight, and for the longest interval between a node's cycles. That
 // interval is left out for a reliable protocol, because waitQuiet then waits until all nodes have the messages.
 func (p *processes) quietTime() time.Duration {
-	// Assume the worst of the faults that slow down or delay packets.
+	// Assume the worst of the current faults that slow down or delay packets. A fault that has ended delays none.
 	slowdown := 1.0
 	var lag time.Duration
-	for _, c := range p.Faults {
-		slowdown = max(slowdown, c.Factor)
-		lag = max(lag, c.Delay)
+	for _, f := range p.running.Record().Faults {
+		slowdown = max(slowdown, f.Change.Factor)
+		lag = max(lag, f.Change.Delay)
 	}
 
 	const minQuiet = 60 * time.Millisecond
