@@ -16,6 +16,7 @@ import (
 	"gossip/internal/model/link"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/declare"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/topology"
 )
@@ -162,7 +163,6 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		"runs would end too early":                     neverActive,
 		"its nodes still are Active":                   alwaysActive,
 		"its nodes still send packets or set timers":   echo,
-		"never ends: 17m":                              ticking(100 * time.Microsecond),
 		"never lets time pass":                         ticking(0),
 		"its packets or timers multiply":               {duplicate: protocol.Env.Flood},
 	} {
@@ -170,6 +170,13 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		assert.ErrorContains(t, err, want)
 		assert.Regexp(t, "^protocol mine ", err, want)
 	}
+}
+
+// The guard lets such a protocol take ten million steps.
+func TestLongABusyProtocolThatNeverEndsIsNamed(t *testing.T) {
+	testenv.Long(t)
+	_, err := ticking(100 * time.Microsecond).run(t)
+	assert.ErrorContains(t, err, "protocol mine never ends: 17m")
 }
 
 func TestGlobalVariablesAreNamed(t *testing.T) {

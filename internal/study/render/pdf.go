@@ -12,7 +12,7 @@ import (
 // writePDF writes the figure as a PDF with one page. The file embeds only the glyphs that the text uses.
 func (f *figure) writePDF(w io.Writer) error {
 	size := fpdf.SizeType{Wd: f.width, Ht: f.height}
-	p := pdfPage{fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: size})}
+	p := pdfPage{Fpdf: fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: size}), hasStyle: map[string]bool{}}
 	p.describe(f.name, f.summary)
 	p.AddPage()
 	p.SetLineJoinStyle("round")
@@ -29,7 +29,10 @@ func (f *figure) writePDF(w io.Writer) error {
 }
 
 // A pdfPage is the only page of a PDF. Its origin is the upper left corner, as in a figure.
-type pdfPage struct{ *fpdf.Fpdf }
+type pdfPage struct {
+	*fpdf.Fpdf
+	hasStyle map[string]bool // the styles of the font that have been added to the file
+}
 
 // describe sets the title and the subject. fpdf always writes dates; they are fixed here, so that the same
 // figure gives the same bytes.
@@ -125,6 +128,9 @@ func (p pdfPage) setFont(l line) {
 	if l.bold {
 		style = "B"
 	}
-	p.AddUTF8FontFromBytes("Liberation Sans", style, bytes.Clone(l.font()))
+	if !p.hasStyle[style] {
+		p.AddUTF8FontFromBytes("Liberation Sans", style, bytes.Clone(l.font()))
+		p.hasStyle[style] = true
+	}
 	p.SetFont("Liberation Sans", style, l.size)
 }
