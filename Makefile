@@ -42,17 +42,27 @@ E2E_PACKAGE = ./internal/test/e2e
 # The packages whose tests wait longest start first, so that the others compute meanwhile.
 WAITING_PACKAGES = ./cmd/gossip/cli $(E2E_PACKAGE) ./internal/live/ui
 
-LONG_TEST_FILES = $(shell grep -rl --include '*_test.go' '^func TestLong' ./cmd ./internal ./protocol ./scripts ./topology)
-WITH_LONG_TESTS = $(patsubst %/,%,$(sort $(dir $(LONG_TEST_FILES))))
+SOURCE_DIRS = ./cmd ./internal ./protocol ./scripts ./topology
+packagesOf = $(patsubst %/,%,$(sort $(dir $(1))))
+WITH_LONG_TESTS = $(call packagesOf,$(shell grep -rl --include '*_test.go' '^func TestLong' $(SOURCE_DIRS)))
 
 PYTHON_SOURCES = $(shell find cmd internal topology scripts -name '*.py')
 
 # The libraries that make bench compares with have modules of their own, which take minutes to compile.
 CONTENDER_MODULES = scripts/memberlist scripts/libp2p
 
-# What make race runs: the packages that start goroutines, slowest first, and the tests of the commands that do.
-RACE_PACKAGES = $(addprefix ./internal/,real/node judge cluster/... live/ui web web/recording web/lesson study/report \
-	study/experiment real/client judge/program judge/search live/load live/observe base/parallel)
+# make race tests every package that starts goroutines, which it finds by this pattern.
+STARTS_GOROUTINE = ^[[:space:]]*go [[:alpha:]]|[.]Go[(]|[.]AfterFunc[(]|parallel[.][[:upper:]]
+GOROUTINE_FILES = $(shell grep -rlE --include '*.go' --exclude '*_test.go' '$(STARTS_GOROUTINE)' $(SOURCE_DIRS))
+WITH_TESTS = $(call packagesOf,$(shell find $(SOURCE_DIRS) -name '*_test.go'))
+WITH_GOROUTINES = $(filter $(WITH_TESTS),$(call packagesOf,$(GOROUTINE_FILES)))
+
+# The slowest packages start first. The last three run the goroutines of other packages.
+RACE_FIRST = $(addprefix ./internal/,real/node judge study/experiment study/report web web/lesson)
+
+# The simulator only waits for one goroutine at a time. Of the commands, only the tests below run.
+RACE_EXEMPT = ./internal/sim ./cmd/gossip/cli $(addprefix ./,$(CONTENDER_MODULES))
+RACE_PACKAGES = $(RACE_FIRST) $(filter-out $(RACE_FIRST) $(RACE_EXEMPT),$(WITH_GOROUTINES))
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
