@@ -106,6 +106,10 @@ func allCommands() []commandGroup {
 // needs only that command. This saves time: building all commands with their help texts takes longer than running
 // most commands.
 func commandGroups(args []string) []commandGroup {
+	if len(args) > 2 && args[0] == "-o" { // scripts often choose the output before the command
+		args = args[2:]
+	}
+
 	groups := allCommands()
 	if len(args) == 0 || args[0] == "gen-man" { // gen-man describes all commands
 		return groups

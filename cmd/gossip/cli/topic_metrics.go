@@ -73,8 +73,8 @@ func metricGroups() []metricGroup {
 }
 
 func newMetricsTopic(c *cli) *cobra.Command {
-	help := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
-		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
+	introduction := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds " +
+		"with --synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
 		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
 		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
 		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
@@ -85,15 +85,17 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
+	parts := []string{introduction}
 	for _, observer := range catalog.Observers() {
-		help += observerHelp(observer)
+		parts = append(parts, observerHelp(observer))
 	}
 	for _, group := range metricGroups() {
-		help += "\n" + group.title + ":\n\n"
+		parts = append(parts, "\n"+group.title+":\n\n")
 		for _, m := range group.metrics {
-			help += metricEntry(m)
+			parts = append(parts, metricEntry(m))
 		}
 	}
+	help := strings.Join(parts, "")
 	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
 }
 

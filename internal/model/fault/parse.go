@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"gossip/internal/base/lazyre"
@@ -67,9 +68,12 @@ func formHint(word string) string {
 	return ""
 }
 
+// sharedKinds returns the table of Kinds, which it builds only once. The caller must not modify the result.
+var sharedKinds = sync.OnceValue(Kinds)
+
 // LookupKind returns the kind of the given name. The error suggests the kind that was probably meant.
 func LookupKind(name string) (Kind, error) {
-	kinds := Kinds()
+	kinds := sharedKinds()
 	names := make([]string, len(kinds))
 	for i, k := range kinds {
 		if k.Name == name {

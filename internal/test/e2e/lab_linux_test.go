@@ -163,7 +163,12 @@ func (l *lab) awaitField(line, path, want string) {
 
 func (l *lab) awaitProcesses(want int) {
 	l.Helper()
-	require.Eventually(l, func() bool { return l.processes() == want }, time.Minute, 10*time.Millisecond)
+	testenv.Until(l.T, func() error {
+		if count := l.processes(); count != want {
+			return fmt.Errorf("%d processes run, but %d should", count, want)
+		}
+		return nil
+	})
 }
 
 func (l *lab) awaitStatus(id int, what string, isReached func(wire.Status) bool) {
