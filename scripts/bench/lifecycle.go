@@ -50,7 +50,6 @@ func (b *bench) size(ctx context.Context) (string, error) {
 
 		if n == b.sizes.largestNetwork() {
 			b.figures[figureKey{startSeconds, ""}] = start
-			b.figures[figureKey{startToListeners, ""}] = ratio
 			b.figures[figureKey{nodeMiB, ""}] = memory
 		}
 	}

@@ -20,15 +20,16 @@ type section struct {
 	isSummary bool // the section measures nothing itself, and is part of every run
 }
 
-// sections returns the sections in the order in which they run. The simulator's sections come early, while this process
-// is still small. They report the peak memory of child processes, and Linux never reports a lower peak for a child than
-// its parent had when it started the child.
+// sections returns the sections in the order in which they run. The sections that report the peak memory of child
+// processes come early, while this process is still small. Linux never reports a lower peak for a child than its parent
+// had when it started the child.
 func sections() []section {
 	return []section{
 		{name: "machine", measure: (*bench).machine, isSummary: true},
 		{name: "simulator", measure: (*bench).simulator},
 		{name: "scaling", measure: (*bench).scaling},
 		{name: "systems", measure: (*bench).systems},
+		{name: "diagnose", measure: (*bench).diagnose},
 		{name: "throughput", measure: (*bench).throughput},
 		{name: "batching", measure: (*bench).batching},
 		{name: "size", measure: (*bench).size},
@@ -75,6 +76,9 @@ type sizes struct {
 	simulated       int // the number of nodes for "simulator"
 	members         int // the base number of simulated nodes, from which "scaling" and "systems" derive their sizes
 	memberlistNodes int // the number of nodes for the real memberlist library, which runs in virtual time
+
+	loggingAgents int // the number of logs for "diagnose"
+	logBytes      int // the size of these logs together
 }
 
 func fullSizes() sizes {
@@ -92,6 +96,8 @@ func fullSizes() sizes {
 		simulated:       1_000_000,
 		members:         10_000,
 		memberlistNodes: 50,
+		loggingAgents:   1000,
+		logBytes:        1e9,
 	}
 }
 
@@ -110,6 +116,8 @@ func smallSizes() sizes {
 		simulated:       10_000,
 		members:         100,
 		memberlistNodes: 10,
+		loggingAgents:   10,
+		logBytes:        2e7,
 	}
 }
 

@@ -73,7 +73,6 @@ func (b *bench) simulator(ctx context.Context) (string, error) {
 		if len(bare) > 0 {
 			bareCPU := medianOf(bare, cost.cpuSeconds)
 			ratio := pairedRatio(ours, bare, cost.cpuSeconds)
-			b.figures[figureKey{cpuToBareLoop, s.protocol}] = ratio
 			row = append(row, amount(bareCPU, 2, "s"), number(ratio, 2))
 		}
 		t.add(row...)

@@ -48,7 +48,7 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 			blocks = append(blocks, paragraph("%s:", text.Count(nodes, "node")))
 		}
 		blocks = append(blocks, throughputTable(available, results, measured))
-		items := throughputRatios(results, measured) + remarks
+		items := throughputRatios(results) + remarks
 		if items != "" {
 			blocks = append(blocks, items)
 		}
@@ -107,9 +107,6 @@ func throughputTable(all []contender, results map[string][]result, measured figu
 		}
 
 		measured[figureKey{messagesPerSecond, who.name}] = speed(who)
-		measured[figureKey{ratioToReference, who.name}] = ratio
-		measured[figureKey{lowerQuartile, who.name}] = lower
-		measured[figureKey{upperQuartile, who.name}] = upper
 
 		latency := medianOf(runs, result.idleLatencyMS)
 		relays := medianOf(runs, result.relays)
@@ -133,14 +130,13 @@ func leastDelivered(runs []result) string {
 }
 
 // throughputRatios returns list items with the ratios to baselines other than the reference, omitting the ratios that
-// were not measured. It also records the ratio to go-libp2p-pubsub in measured.
-func throughputRatios(results map[string][]result, measured figures) (items string) {
+// were not measured.
+func throughputRatios(results map[string][]result) (items string) {
 	ratio := func(name, baseline string) float64 {
 		return pairedRatio(results[name], results[baseline], result.throughput)
 	}
 
 	if x := ratio("gossipsub", libp2pName); !math.IsNaN(x) {
-		measured[figureKey{ratioToLibrary, "gossipsub"}] = x
 		items += listItem("`gossipsub` has %s times the throughput of go-libp2p-pubsub.", number(x, 2))
 	}
 	if x := ratio("flood/durable", "flood"); !math.IsNaN(x) {
