@@ -57,12 +57,13 @@ GOROUTINE_FILES = $(shell grep -rlE --include '*.go' --exclude '*_test.go' '$(ST
 WITH_TESTS = $(call packagesOf,$(shell find $(SOURCE_DIRS) -name '*_test.go'))
 WITH_GOROUTINES = $(filter $(WITH_TESTS),$(call packagesOf,$(GOROUTINE_FILES)))
 
-# The slowest packages start first. The last three run the goroutines of other packages.
-RACE_FIRST = $(addprefix ./internal/,real/node judge study/experiment study/report web web/lesson)
+# The slowest packages start first. RACE_ALSO has packages whose tests run the goroutines of other packages.
+RACE_FIRST = $(addprefix ./internal/,real/node judge study/experiment)
+RACE_ALSO = $(addprefix ./internal/,study/report web web/lesson cluster/record)
 
 # The simulator only waits for one goroutine at a time. Of the commands, only the tests below run.
 RACE_EXEMPT = ./internal/sim ./cmd/gossip/cli $(addprefix ./,$(CONTENDER_MODULES))
-RACE_PACKAGES = $(RACE_FIRST) $(filter-out $(RACE_FIRST) $(RACE_EXEMPT),$(WITH_GOROUTINES))
+RACE_PACKAGES = $(RACE_FIRST) $(filter-out $(RACE_FIRST) $(RACE_EXEMPT),$(RACE_ALSO) $(WITH_GOROUTINES))
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 

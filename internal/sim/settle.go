@@ -29,8 +29,8 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.isDirect = sendsDirectly(s.cfg)
 	s.epoch -= time.Duration(length) // setClockBack adds the length again
 
-	// The first packets do not count in the metrics. If packets are sent directly, their delays do not
-	// depend on their sizes either. Nothing then needs the sizes, so the tally skips these packets.
+	// The first packets do not count in the metrics. If packets are sent directly, their delays do not depend on their
+	// sizes either. Nothing then needs the sizes, so the tally skips these packets.
 	s.tally.skipSent = s.isDirect
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
@@ -68,18 +68,22 @@ func (s *simulation) settle(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// UnsampledPeriods is the length of the end of a sampled warm-up, in which the nodes gossip about all members. The first
-// half lets that gossip reach its steady state, and the second half measures the idle load.
+// UnsampledPeriods is the length of the end of a sampled warm-up, in which the nodes gossip about all members. The
+// first half lets that gossip reach its steady state, and the second half measures the idle load.
 const UnsampledPeriods = 24
 
 // SamplesWarmUp reports whether a warm-up of the given length uses gossip.WarmUpSampler.
 //
 // The sample stands for the other members only if all have the same latencies. With regions, it would shift the
-// detection times of chitchat by 3%. Under a rate limit, the smaller packets would arrive sooner.
+// detection times of chitchat by 3%. Under a rate limit, the smaller packets would arrive sooner. And on very poor
+// links, gossip would not reach its steady state within the UnsampledPeriods.
 func SamplesWarmUp(p *gossip.Protocol, founders int, network link.Settings, length time.Duration) bool {
+	const maxLoss = 0.3
 	isLong := length >= 2*UnsampledPeriods*p.Period()
 	hasRegions := network.Table != nil || network.Between != link.Latency{}
-	return p.CanSampleWarmUp(founders) && isLong && !hasRegions && !network.HasRateLimit()
+	isPoor := network.LongestLatency() > p.Period() || network.Loss > maxLoss
+	isSuitable := !hasRegions && !isPoor && !network.HasRateLimit()
+	return p.CanSampleWarmUp(founders) && isLong && isSuitable
 }
 
 // sampleUntil makes the founders sample their members until the time end.

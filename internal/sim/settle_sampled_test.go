@@ -48,9 +48,10 @@ func TestAWarmUpIsSampledOnlyIfMembersAreAlike(t *testing.T) {
 	assert.False(t, SamplesWarmUp(phi, 200, link.Settings{}, 40*time.Second))
 	assert.False(t, SamplesWarmUp(over(t, "swim", "", ""), 200, link.Settings{}, usual))
 
-	far, err := link.ParseLatency("100ms")
-	require.NoError(t, err)
-	for _, network := range []link.Settings{{Between: far}, {Table: new(link.Table)}, {Uploads: new(link.Uploads)}} {
+	for _, network := range []link.Settings{
+		{Between: link.Constant(100 * ms)}, {Table: new(link.Table)}, {Uploads: new(link.Uploads)},
+		{Latency: link.Constant(2 * time.Second)}, {Loss: 0.5},
+	} {
 		assert.False(t, SamplesWarmUp(phi, 200, network, usual))
 	}
 }

@@ -98,7 +98,8 @@ func (l logSet) writeLog(dir string, agent int) error {
 		// Both lines have about this length, together with their times.
 		lineBytes   = 120
 		failedProbe = "%s [INFO]  agent.client.memberlist.lan: memberlist: Suspect web-%d has failed, no acks received\n"
-		otherLine   = "%s [DEBUG] agent.http: Request finished: method=GET url=/v1/health/node/web-%d latency=48.163µs\n"
+		otherLine   = "%s [DEBUG] agent.http: Request finished: " +
+			"method=GET url=/v1/health/node/web-%d latency=48.163µs\n"
 	)
 
 	file, err := os.Create(filepath.Join(dir, fmt.Sprintf("web-%d.log", agent)))

@@ -83,7 +83,8 @@ type replayer struct {
 	faultsEnd bool            // all faults end within length, so the pool can recover
 }
 
-// newReplayer checks the incident, and makes the first runs of the starting point to see how many runs the budget allows.
+// newReplayer checks the incident, and makes the first runs of the starting point. They show how many runs the budget
+// allows.
 func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Options) (*replayer, error) {
 	r := &replayer{net: n, question: n.question, options: o, faultsEnd: true}
 	r.wording = incident.Context{Names: nodename.FromFile(whole.File), Unit: "s", HasAmong: n.question.Among != ""}
