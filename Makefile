@@ -61,9 +61,13 @@ WITH_GOROUTINES = $(filter $(WITH_TESTS),$(call packagesOf,$(GOROUTINE_FILES)))
 RACE_FIRST = $(addprefix ./internal/,real/node judge study/experiment)
 RACE_ALSO = $(addprefix ./internal/,study/report web web/lesson cluster/record)
 
-# The simulator only waits for one goroutine at a time. Of the commands, only the tests below run.
+# The simulator only waits for one goroutine at a time. Of the commands, only RACE_COMMANDS run.
 RACE_EXEMPT = ./internal/sim ./cmd/gossip/cli $(addprefix ./,$(CONTENDER_MODULES))
 RACE_PACKAGES = $(RACE_FIRST) $(filter-out $(RACE_FIRST) $(RACE_EXEMPT),$(RACE_ALSO) $(WITH_GOROUTINES))
+
+# These tests only compute, and the race detector would make each take 5 to 25 s. make test runs them.
+RACE_SKIPPED = ^Test(LessonsTellTheTruth|Invariants|ARequestChangesNo|RowsAddUpTo|ASampleIsWhat|AFault.*HasAReason)
+
 RACE_SCRIPTS = bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch
 RACE_COMMANDS = ^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$$/^($(RACE_SCRIPTS))$$
 
@@ -99,7 +103,7 @@ test-long: build ## run the long tests: browser, Nomad, papers, chaos, installat
 
 .PHONY: race
 race: build ## run the packages that have goroutines under the race detector, which needs a C compiler
-	CGO_ENABLED=1 $(TEST) -p 4 -short $(RACE) -skip '^TestLessonsTellTheTruth$$' $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(TEST) -p 4 -short $(RACE) -skip '$(RACE_SKIPPED)' $(RACE_PACKAGES)
 	CGO_ENABLED=1 $(TEST) -short $(RACE) -run '$(RACE_COMMANDS)' ./cmd/gossip/cli
 
 .PHONY: ci
