@@ -92,7 +92,7 @@ test-processes:
 	@$(TEST) -p 3 -short $(WAITING_PACKAGES) $(OTHER_PACKAGES)
 
 test-portable:
-	@nice -n 19 env $(GO_TEST) $(if $(COUNT),-count=$(COUNT)) -short $(PORTABLE_PACKAGES)
+	@nice -n 19 env $(GO_TEST) -p 4 $(if $(COUNT),-count=$(COUNT)) -short $(PORTABLE_PACKAGES)
 
 # go test gives each package ten minutes, including the time that it waits for a core. The end-to-end package
 # builds programs and runs the manual, which keeps two cores busy for half of that time, so it runs alone.
