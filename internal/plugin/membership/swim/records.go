@@ -47,8 +47,11 @@ type recordTable struct {
 
 	// rows has the row of each member by ID, or nil. A row is indexed by column, and may end before the last column.
 	rows    [][]record
-	withRow []gossip.NodeID       // the members that have a row
-	holders map[gossip.NodeID]int // for each other member, the number of nodes that have a record of it
+	withRow []gossip.NodeID // the members that have a row
+
+	// holders has an entry for each member without a row. The entry is the number of nodes that have a record of that
+	// member, and decides when the member gets a row.
+	holders map[gossip.NodeID]int
 }
 
 func newRecordTable() *recordTable {

@@ -169,7 +169,7 @@ func (s *swim) isStale(entry review) bool {
 // dropStaleReviews removes the stale reviews once they are the majority. Under packet loss, nearly all suspicions are
 // refuted within a second, but their reviews would stay in the heap until the longest suspicion timeout.
 func (s *swim) dropStaleReviews() {
-	const spare = 8 // a small heap costs less than its removals would
+	const spare = 8 // so few stale reviews are not worth a pass over the heap
 	if len(s.reviews) > 2*s.suspects+spare {
 		s.reviews.DeleteFunc(s.isStale)
 	}
