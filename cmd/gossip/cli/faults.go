@@ -2,10 +2,7 @@ package cli
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"time"
 
@@ -13,7 +10,6 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
 	"gossip/internal/files/nodename"
@@ -60,15 +56,6 @@ func (r activeFaultsResult) WriteText(p text.Page) error {
 }
 
 func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
-
-// noteLoss warns if the links lose packets and the protocol does not repair the losses.
-func (c *cli) noteLoss(rec record.Network) {
-	info := rec.ProtocolInfo()
-	if rec.Links().LosesPackets() && info.SpreadsMessages() && !info.RepairsLoss() {
-		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
-			"start the network with --protocol hybrid to avoid this", info.Name)
-	}
-}
 
 // faultOptions are the flags of fault.
 type faultOptions struct {
@@ -160,40 +147,6 @@ func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, er
 	return fault.Plan{f.TypedAs(phrase)}, nil
 }
 
-// setLinks applies the link settings of the flags to the running network.
-func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64) error {
-	rec := network.Record()
-	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
-	given.Apply(n, nil)
-	notes, err := given.Check(n)
-	if err != nil {
-		return err
-	}
-
-	if n.Upload, err = n.Upload.ResolveNames(rec.Names()); err != nil {
-		return err
-	}
-	highestID := rec.NextID - 1
-	if n.Links.Uploads, err = n.Upload.Assign(highestID, rec.Degree, seed); err != nil {
-		return err
-	}
-
-	changed, setErr := network.SetLinks(ctx, n.Links, given.Names()...)
-	printErr := c.print(newFaultsResult(network.Record(), changed...))
-	if err := errors.Join(setErr, printErr); err != nil {
-		return err
-	}
-
-	c.noteEach(notes...)
-	c.noteLoss(network.Record())
-	setsLatency := func(f record.Fault) bool { return f.Latency != "" && !f.Over }
-	if rec.LatencyTable != nil && slices.ContainsFunc(changed, setsLatency) {
-		c.note("note: the latency applies only where the latency table has no time; " +
-			"gossip heal latency-table removes the table")
-	}
-	return nil
-}
-
 // checkFaultArgs checks the arguments of gossip fault against its flags. linkFlags names the link settings that were
 // given, and hasFor says whether --for was given.
 func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
@@ -217,25 +170,6 @@ func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
 			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
 	}
 	return nil
-}
-
-func faultNames(faults []record.Fault) (names []string) {
-	for _, f := range faults {
-		names = append(names, f.Name)
-	}
-	return names
-}
-
-// nothingHealed explains why a plain "gossip heal", without names, has cleared nothing. That command clears all faults
-// except link settings, so active holds only link settings.
-func nothingHealed(active []record.Fault) string {
-	if len(active) == 0 {
-		return "nothing to heal: no faults are active"
-	}
-	names := faultNames(active)
-	return fmt.Sprintf("nothing was cleared; still active: %s\n"+
-		"hint: link settings are cleared only by name: gossip heal %s",
-		text.And(names), strings.Join(names, " "))
 }
 
 // runFault applies the given link settings, and then injects the faults of the plan on schedule.
@@ -295,37 +229,6 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			}
 			result := newFaultsResult(rec, rec.Faults...)
 			return c.print(activeFaultsResult(result))
-		},
-	}
-}
-
-func newHealCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
-		Use:   "heal [NAME]...",
-		Short: "Clear active faults",
-		Long: `
-Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
-faults lists the names. Without a NAME, all faults are cleared except the link settings, such as latency and loss.
-To clear those, name them explicitly.
-
-` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
-		Args:    cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, names []string) error {
-			c.process.OnClosedPipe(nodecmd.PipeWaits) // finish healing even if nobody reads the output
-			network, err := c.open()
-			if err != nil {
-				return err
-			}
-
-			release := holdSignals() // the change must not be left incomplete
-			defer release()
-			healed, err := network.Heal(cmd.Context(), names...)
-			if healed == nil && err == nil {
-				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
-			}
-			printErr := c.print(newFaultsResult(network.Record(), healed...))
-			return errors.Join(err, printErr)
 		},
 	}
 }
