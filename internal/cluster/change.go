@@ -67,7 +67,7 @@ func (n *Network) invalidPeersError(err error) error {
 		Hint: hint}
 }
 
-// reconcile makes the processes and links match the state file. They can differ from it if a command was killed, or if
+// reconcile completes the changes in the state file that were not carried out, because a command was killed or
 // a node was stalled. Each step is idempotent. If a stop was interrupted, reconcile completes it, and returns the
 // error that the network was stopped.
 func (n *Network) reconcile(ctx context.Context) error {
@@ -114,17 +114,8 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 // revert undoes a change that has failed with cause. It saves the old record, before, and sends the nodes their old
 // peers and topics, even if ctx has ended. The returned error tells the user whether the change was undone.
 func (n *Network) revert(ctx context.Context, before record.Network, cause error) error {
-	// A change that adds the first topics raises the format of the record. inform sends topics only if the record has
-	// the raised format, so keep the current format until all nodes have their old topics back.
-	oldFormat := before.Format
-	before.Format = n.record.Format
-
 	before.NextID = n.record.NextID // the ID of a new node is not used again, because other nodes may know it already
-	for i, node := range before.Nodes {
-		if current, _ := n.record.Node(node.ID); current != node {
-			before.Nodes[i].NotInformed = true
-		}
-	}
+	before.MarkUndo(&n.record)
 	if err := n.saveRecord(before); err != nil {
 		return problem.WithHint(errors.Join(cause, err),
 			"the change is recorded, and the next change to the network will complete it")
@@ -137,10 +128,6 @@ func (n *Network) revert(ctx context.Context, before record.Network, cause error
 		return &problem.Error{Kind: problem.KindOf(cause), Err: cause,
 			Text: fmt.Sprintf("the change failed and could not be rolled back at %s", text.Nodes(notReverted)),
 			Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
-	}
-
-	if len(n.notInformed()) == 0 {
-		n.record.Format = oldFormat // update saves the record
 	}
 	return nothingChanged(ctx, cause)
 }
@@ -167,7 +154,7 @@ func (n *Network) saveRecord(next record.Network) error {
 const allowDead, refuseDead = true, false
 
 // checkReplies fails unless each of the given nodes replies, is paused by a fault or, if mayBeDead is set, is dead. It
-// returns the live nodes and the dead nodes separately.
+// returns the live nodes and the dead nodes separately. The record adopts the replies.
 func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (live, dead []int, err error) {
 	dead = []int{} // an empty list in JSON, not null
 	for _, id := range ids {
@@ -176,8 +163,8 @@ func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (
 		}
 	}
 
-	infos, err := n.snapshots(ctx, ids)
-	if err != nil {
+	infos := n.adopt(ctx, ids)
+	if err := ctx.Err(); err != nil {
 		return nil, nil, nothingChanged(ctx, err)
 	}
 
@@ -197,7 +184,8 @@ func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (
 // changePeers saves next, informs the given nodes, and waits for their links. It reports whether the record or a node
 // had to change.
 func (n *Network) changePeers(ctx context.Context, next record.Network, ids []int) (changed bool, err error) {
-	differs := !slices.Equal(n.record.Nodes, next.Nodes)
+	haveSamePeers := func(a, b record.Node) bool { return a.Peers == b.Peers }
+	differs := !slices.EqualFunc(n.record.Nodes, next.Nodes, haveSamePeers)
 	if err := n.saveRecord(next); err != nil {
 		return differs, err
 	}

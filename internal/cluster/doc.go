@@ -14,22 +14,22 @@
 //
 // # Changing a network
 //
-// The state file says which peers each node should have; Nodes and Graph ask the nodes which peers they actually
-// have. Every change locks the network and takes the same steps:
+// A running node owns its peers and subscriptions, which clients can change at any time. So Current, Nodes and Graph
+// ask the nodes. The state file says how the next process of a node starts. Every change locks the network and takes
+// the same steps:
 //
-//  1. prepare: check that the nodes concerned reply, and start new processes;
-//  2. record: write the new state file; from then on the change counts, even if the command is killed;
-//  3. switch: end old processes, send the nodes all their recorded peers, and wait for the links;
-//  4. if new links fail, restore the old state file and the old peers.
+//  1. prepare: ask the nodes concerned, copy their peers and topics into the record, and start new processes;
+//  2. record: write the new state file, with the change as record.Pending; from then on the change counts;
+//  3. switch: end old processes, send the nodes what is pending and nothing else, and wait for the links;
+//  4. if new links fail, restore the old state file, and send the opposite change.
 //
-// If the command is killed, the state file still says Changing, and the next Open does step 3. A node
-// that misses its new peers because it is stalled gets them with the next change. Peers that a client gives
-// to a single node (/CONNECT, /REMOVE, /REPLACE) are not recorded, and last until a change involves the node.
+// If the command is killed, the state file still says Changing, and the next Open does step 3. A node that misses a
+// change because it is stalled gets it with the next change.
 //
 // # Faults
 //
-// The state file also has the active faults. Each node receives the conditions of its links together with its
-// peers, so a fault takes the same steps as any other change. Other changes are possible while faults are active.
+// The state file also has the active faults. They give each node the conditions of its links, so a fault
+// takes the same steps as any other change. Other changes are possible while faults are active.
 // A Monitor tells the crashes and pauses of faults from those that come from outside.
 //
 // # Other hosts

@@ -97,14 +97,17 @@ func TestEdgeWithDeadEnd(t *testing.T) {
 	network := lab.start(t, 5)
 	send(t, nodeOf(t, network, 2), unix.SIGKILL)
 
-	_, err := network.Connect(ctx, 4, 2)
-	require.Error(t, err)
-	assert.ErrorContains(t, err, "nothing was changed: node 2 is dead")
-	report, err := network.Disconnect(ctx, 1, 2)
+	report, err := network.Connect(ctx, 4, 2)
+	require.NoError(t, err)
+	assert.Equal(t, []int{2}, report.Dead)
+	report, err = network.Disconnect(ctx, 1, 2)
 	require.NoError(t, err)
 	assert.True(t, report.Changed)
 	assert.Equal(t, []int{2}, report.Dead)
 	assert.Equal(t, [][2]int{{1, 5}, {3, 4}, {4, 5}}, edges(t, network))
+
+	restarted(t, network, 2)
+	assert.Equal(t, [][2]int{{1, 5}, {2, 3}, {2, 4}, {3, 4}, {4, 5}}, edges(t, network))
 }
 
 func TestEdgeWithStalledEnd(t *testing.T) {
@@ -152,6 +155,6 @@ func TestRollback(t *testing.T) {
 	assert.Equal(t, before, edges(t, network))
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	rec.Nodes[0].NotInformed = true
+	rec.Nodes[0].Pending.Peers = "3"
 	assert.Equal(t, rec, opened.Record())
 }

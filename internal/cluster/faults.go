@@ -191,16 +191,20 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 			return nothingChanged(ctx, err)
 		}
 
+		// A crash or a pause concerns only its own nodes. Any other fault may concern a link that a client has added.
+		asked := sortedSet(affected)
+		if slices.ContainsFunc(endedOrBegun, record.Fault.ChangesLinks) {
+			asked = n.record.IDs()
+		}
+		infos := n.adoptWithPeers(ctx, asked)
+
 		if err := n.startAgain(ctx, restarted); err != nil {
 			return err // the crash stays on record, so that heal can try again
 		}
-		next.Nodes = slices.Clone(n.record.Nodes) // with the new processes
+		next.Nodes = slices.Clone(n.record.Nodes)                                 // with the new processes
+		next.Format = max(next.Format, min(n.record.Format, record.TopicsFormat)) // the nodes may have reported topics
 		next.EndOutage(restarted...)
-		for i, node := range next.Nodes {
-			if !slices.Equal(before.PeersToSend(node.ID), next.PeersToSend(node.ID)) {
-				next.Nodes[i].NotInformed = true
-			}
-		}
+		markChangedConditions(&n.record, &next, infos)
 
 		err = n.signal(resumed, unix.SIGCONT)
 		if err == nil {
@@ -222,6 +226,21 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 		return cmp.Or(crashErr, pauseErr, informErr)
 	})
 	return changed, err
+}
+
+// markChangedConditions makes the conditions pending at those of the given nodes that have a link whose conditions
+// differ between the two records.
+func markChangedConditions(before, next *record.Network, infos []NodeInfo) {
+	for _, info := range infos {
+		peers := slices.Concat(before.PeersToSend(info.ID), next.PeersToSend(info.ID))
+		for _, reported := range info.Status.Peers {
+			peers = append(peers, reported.Peer)
+		}
+
+		if !slices.Equal(before.WithConditions(info.ID, peers), next.WithConditions(info.ID, peers)) {
+			next.PendingOf(info.ID).Conditions = true
+		}
+	}
 }
 
 // onlyIn lists the nodes that are subject to a fault of the given kind in rec, but not in other.

@@ -119,8 +119,8 @@ type EdgeReport struct {
 	Split      bool    `json:"-"`                    // the change has put A and B into different components
 }
 
-// Connect makes two nodes peers of each other, as if a had dialed b, and waits for the link. If one of them does
-// not reply, nothing is changed.
+// Connect makes two nodes peers of each other, as if a had dialed b, and waits for the link. If one of them is
+// stalled, nothing is changed. A dead node gets the link when it restarts.
 func (n *Network) Connect(ctx context.Context, a, b int) (EdgeReport, error) {
 	return n.changeEdge(ctx, a, b, true)
 }
@@ -142,8 +142,7 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connect bool) (repor
 
 	ends := []int{a, b}
 	err = n.update(ctx, func() (err error) {
-		mayBeDead := !connect
-		if _, report.Dead, err = n.checkReplies(ctx, ends, mayBeDead); err != nil {
+		if _, report.Dead, err = n.checkReplies(ctx, ends, allowDead); err != nil {
 			return err
 		}
 

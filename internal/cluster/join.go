@@ -161,6 +161,7 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 	for _, peer := range peers {
 		next.Dial(id, peer)
 	}
+	next.PendingOf(id).Peers = record.Everything
 	concerned := append([]int{id}, peers...)
 	if next.HasMembership() && len(next.Faults) > 0 {
 		// Any node may become a peer of the new one, so all nodes need the conditions of their links to it.
@@ -188,17 +189,18 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 // membership, the new node contacts others as soon as it starts. A node that lacked the conditions would answer it even
 // across a cut.
 //
-// The existing nodes are marked as NotInformed, because next may never be saved. What they were sent would then differ
+// The existing nodes keep their conditions pending, because next may never be saved. What they were sent would then differ
 // from the record.
 func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 	for i := range n.record.Nodes {
-		n.record.Nodes[i].NotInformed = true
+		n.record.Nodes[i].Pending.Conditions = true
+		next.Nodes[i].Pending.Conditions = true
 	}
 
 	isPaused := func(node record.Node) bool { return n.record.InFault(fault.Pause, node.ID) }
 	notPaused := slices.DeleteFunc(slices.Clone(n.record.Nodes), isPaused)
 	parallel.Each(notPaused, func(node record.Node) error {
-		_, err := n.informNode(ctx, node, next.PeersToSend(node.ID))
+		_, err := n.informNode(ctx, next, node)
 		return err // ignored: the node is informed again after the start
 	})
 }

@@ -25,6 +25,7 @@ func (n *Network) awaitMeshes(ctx context.Context) {
 	defer cancel()
 
 	ids := n.record.IDs()
+	n.adopt(ctx, ids) // a link that a client has removed is not awaited
 	parallel.Each(n.record.Nodes, func(node record.Node) error {
 		if err := n.awaitLinks(ctx, node.ID, ids); err != nil {
 			return err

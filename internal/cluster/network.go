@@ -30,7 +30,7 @@ type Network struct {
 	monitor  *Monitor       // nil unless Monitor was called
 }
 
-// Record returns a copy of the record.
+// Record returns a copy of the record. For the peers and topics that the nodes have now, see Current.
 func (n *Network) Record() record.Network { return n.record.Clone() }
 
 // LogPath returns where a node writes its log.

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster/layout"
+	"gossip/internal/cluster/record"
 	"gossip/topology"
 )
 
@@ -121,22 +122,40 @@ func TestRestartAfterChanges(t *testing.T) {
 	assert.Equal(t, [][2]int{{1, 6}, {3, 6}, {4, 5}, {5, 6}}, edges(t, network))
 }
 
-// A node that missed an earlier change gets its peers when its neighbor is restarted.
-func TestRestartMendsHalfAnEdge(t *testing.T) {
+// A link that a client has removed at one end stays removed, whichever node restarts.
+func TestRestartKeepsWhatAClientRemoved(t *testing.T) {
 	t.Parallel()
-	lab := newLab(t)
 	ctx := within(t, patience)
-	network := lab.start(t, 4)
-	shape := edges(t, network)
+	network := newLab(t).start(t, 4)
 	c, err := network.Dial(ctx, 2)
 	require.NoError(t, err)
 	defer c.Close()
 	forget(ctx, t, c, 1)
-	peers, away := restarted(t, network, 1)
-	assert.Equal(t, []int{2, 4}, peers)
-	assert.Empty(t, away)
+
+	for _, id := range []int{3, 1, 2} {
+		_, away := restarted(t, network, id)
+		assert.Empty(t, away)
+		assert.Equal(t, [][2]int{{1, 4}, {2, 3}, {3, 4}}, edges(t, network), "after the restart of node %d", id)
+	}
 	linked(t, network)
-	assert.Equal(t, shape, edges(t, network))
+}
+
+// An earlier release recorded only that a node had missed something.
+func TestAChangeOfAnEarlierReleaseIsCompleted(t *testing.T) {
+	t.Parallel()
+	lab := newLab(t)
+	network := lab.start(t, 4)
+	old := network.Record()
+	old.Disconnect(1, 2)
+	require.NoError(t, old.SetTopics(1, []string{"news"}))
+	for i := range 2 {
+		old.Nodes[i].Pending, old.Nodes[i].Untold = record.Pending{}, true
+	}
+	require.NoError(t, lab.dir().Write(&old))
+
+	restarted(t, network, 3)
+	assert.Equal(t, [][2]int{{1, 4}, {2, 3}, {3, 4}}, edges(t, network))
+	assert.Equal(t, []string{"news"}, network.snapshot(t.Context(), nodeOf(t, network, 1)).Topics)
 }
 
 // A command may be killed after it has recorded a change and before it has informed the nodes. The next
@@ -214,7 +233,7 @@ func TestRecordsThatCannotBeUsed(t *testing.T) {
 	for _, peers := range []string{"", "2", "2@nan 5", "2@NaN 5", "2@-3 5@-3", "2-2000000000", "2 5 9",
 		"1-2 5", "2 2 5", "2,5", "abc", "2@2 5"} {
 		bad := good.Clone()
-		bad.Nodes[0].Peers, bad.Nodes[0].NotInformed = peers, true
+		bad.Nodes[0].Peers, bad.Nodes[0].Pending.Peers = peers, record.Everything
 		require.NoError(t, lab.dir().Write(&bad))
 		network, err := lab.Open(good.Network)
 		require.NoError(t, err)

@@ -59,23 +59,31 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 			return err
 		}
 
+		infos := n.adopt(ctx, n.record.IDs())
 		if !n.record.HasMembership() { // with a membership, the neighbors find new peers themselves
 			report.Neighbors = n.record.PeerIDs(id)
+			n.dropOneSidedPeer(id, infos)
 		}
 		if o.Rewire {
-			nodes, err := n.snapshots(ctx, others)
-			if err != nil {
-				return nothingChanged(ctx, err)
-			}
-			g, err := graphOf(nodes)
-			if err != nil {
+			if report.Plan, err = n.planRewire(others, report.Neighbors); err != nil {
 				return err
 			}
-			report.Plan = topology.PlanRewire(g, report.Neighbors)
 		}
 		return n.remove(ctx, node, &report)
 	})
 	return report, err
+}
+
+// dropOneSidedPeer plans that the nodes without an edge to the node id drop it from their peers. Such a node still has
+// it as a peer if a client has removed the edge only at the node id.
+func (n *Network) dropOneSidedPeer(id int, infos []NodeInfo) {
+	neighbors := n.record.PeerIDs(id)
+	for _, info := range infos {
+		mayHaveIt := slices.Contains(info.Peers, id) || info.State.isSilent()
+		if mayHaveIt && info.ID != id && !slices.Contains(neighbors, info.ID) {
+			n.record.Disconnect(id, info.ID)
+		}
+	}
 }
 
 // remove records the new edges and the removal in one write, and waits for the new links. If they do not come up, it
@@ -141,7 +149,7 @@ func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err err
 	rec.EndOutage(node.ID)
 	rec.Nodes = slices.DeleteFunc(rec.Nodes, func(other record.Node) bool { return other.ID == node.ID })
 	rec.Removing = 0
-	_, _ = n.inform(ctx, neighbors)
+	_, _ = n.inform(ctx, n.notInformed())
 
 	if rec.Durable && (messagesLost || !canHandOn) {
 		return true, nil // the node's journal stays, since it may have the only copies of some messages

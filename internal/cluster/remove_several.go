@@ -35,7 +35,7 @@ func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (
 		}
 	}
 
-	for _, id := range n.removalOrder(ids) {
+	for _, id := range n.removalOrder(ctx, ids) {
 		var report RemoveReport
 		if report, err = n.RemoveNode(ctx, id, o); err != nil {
 			break
@@ -54,7 +54,7 @@ func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (
 // removalOrder sorts nodes by their distance from the live nodes that remain, farthest first. In that order, each node
 // can hand its messages to a peer that leaves later or not at all. Dead nodes come before all others, because the
 // removal of the last live node stops the network.
-func (n *Network) removalOrder(ids []int) []int {
+func (n *Network) removalOrder(ctx context.Context, ids []int) []int {
 	if len(ids) == 1 {
 		return ids
 	}
@@ -80,9 +80,10 @@ func (n *Network) removalOrder(ids []int) []int {
 		}
 	}
 
+	current := n.Current(ctx).Record()
 	for i := 0; i < len(queue); i++ {
 		rank[queue[i]] = i
-		for _, peer := range n.record.PeerIDs(queue[i]) {
+		for _, peer := range current.PeerIDs(queue[i]) {
 			if slices.Contains(live, peer) && !slices.Contains(queue, peer) {
 				queue = append(queue, peer)
 			}

@@ -34,7 +34,7 @@ type RestartReport struct {
 func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error) {
 	var report RestartReport
 	err := n.update(ctx, func() error {
-		node, err := n.record.Node(id)
+		err := n.CheckNode(id)
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 			return nothingChanged(ctx, err)
 		}
 
-		report.Was = n.snapshot(ctx, node).State
+		report.Was = n.adoptWithPeers(ctx, []int{id})[0].State
 		report.Peers = n.record.PeerIDs(id)
 		if report.MessagesLost, err = n.replaceProcess(ctx, id); err != nil {
 			return err
@@ -50,7 +50,7 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 
 		ctx := context.WithoutCancel(ctx)
 		_ = n.awaitLinks(ctx, id, report.Peers) // a peer whose link is not up in time counts as stalled
-		node, _ = n.record.Node(id)
+		node, _ := n.record.Node(id)
 		n.awaitSharedState(ctx, node)
 		n.awaitMeshes(ctx)
 
@@ -162,8 +162,9 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	})
 }
 
-// rejoin waits until the new processes of nodes answer. Then it informs these nodes and their peers, which may have
-// missed a change. A process answers only after it has read its journal, which may take readingTime.
+// rejoin waits until the new processes of nodes answer. Then it sends them the conditions of their links, which a
+// slice of an earlier release may compute differently.
+// A process answers only after it has read its journal, which may take readingTime.
 func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Duration) error {
 	waiting, cancel := context.WithTimeout(ctx, readingTime)
 	defer cancel()
@@ -178,18 +179,14 @@ func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Durati
 		})
 	}
 
+	for _, id := range ids { // a new process has started with all that was pending
+		*n.record.PendingOf(id) = record.Pending{Conditions: !n.record.HasMembership()}
+	}
 	if n.record.HasMembership() {
 		n.evictAgain(ctx, ids, n.removedIDs())
 		return nil // the nodes read their contacts from the state file, and find their peers themselves
 	}
 
-	if _, err := n.inform(ctx, ids); err != nil {
-		return err
-	}
-	var peers []int
-	for _, id := range ids {
-		peers = append(peers, n.record.PeerIDs(id)...)
-	}
-	_, _ = n.inform(ctx, peers) // the next change tries again
-	return nil
+	_, err := n.inform(ctx, ids)
+	return err
 }

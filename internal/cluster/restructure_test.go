@@ -10,7 +10,6 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/cluster/record"
 	"gossip/topology"
 )
 
@@ -38,21 +37,25 @@ func TestRestructure(t *testing.T) {
 	report, err := network.Restructure(ctx, twoGroups(0))
 	require.NoError(t, err)
 	assert.Equal(t, []int{1}, report.Dead)
-	assert.Equal(t, []NewPeers{{2, []int{4, 5, 6}}, {3, []int{4, 5, 6}}, {4, []int{2, 3}}, {5, []int{2, 3}},
-		{6, []int{2, 3}}}, report.Nodes)
+	assert.Equal(t, []NewPeers{{1, []int{4, 5, 6}}, {2, []int{4, 5, 6}}, {3, []int{4, 5, 6}},
+		{4, []int{1, 2, 3}}, {5, []int{1, 2, 3}}, {6, []int{1, 2, 3}}}, report.Nodes)
 	assert.Equal(t, [][2]int{{2, 4}, {2, 5}, {2, 6}, {3, 4}, {3, 5}, {3, 6}}, edges(t, network))
 	nodes, err := network.Nodes(ctx)
 	require.NoError(t, err)
 	for i, info := range nodes {
 		assert.Equal(t, before.Nodes[i].PID, info.PID, "nobody was restarted")
-		assert.Empty(t, info.Down)
-		assert.Equal(t, map[int]int{1: record.NoGroup, 2: 0, 3: 0, 4: 1, 5: 1, 6: 1}[info.ID],
+		assert.Empty(t, without(info.Down, report.Dead))
+		assert.Equal(t, map[int]int{1: 0, 2: 0, 3: 0, 4: 1, 5: 1, 6: 1}[info.ID],
 			nodeOf(t, network, info.ID).Group)
 	}
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
 	assert.Equal(t, report.Topology, opened.Record().Topology)
 	assert.Equal(t, topology.Turan, report.Topology.Kind)
+
+	peers, away := restarted(t, network, 1)
+	assert.Equal(t, []int{4, 5, 6}, peers)
+	assert.Empty(t, away)
 }
 
 func TestRestructureIsAllOrNothing(t *testing.T) {

@@ -58,6 +58,7 @@ func (d StateDir) read(network string) (*Network, error) {
 	}
 
 	n := d.newNetwork(loaded.Record)
+	n.record.ConvertUntold()
 	n.key = loaded.Key
 	n.isFromBackup = loaded.FromBackup
 	if !n.record.HasEnded() {

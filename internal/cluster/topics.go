@@ -2,11 +2,7 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
-
-	"gossip/internal/cluster/record"
-	"gossip/internal/real/client"
 )
 
 // TopicsReport says what Subscribe or Unsubscribe did.
@@ -30,7 +26,7 @@ func (n *Network) Unsubscribe(ctx context.Context, ids []int, topics []string) (
 	})
 }
 
-// changeTopics replaces the topics of each given node by the result of change. topics is only for the report.
+// changeTopics replaces the topics of each given node by the result of change. change adds or removes topics.
 func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 	change func(old []string) []string) (TopicsReport, error) {
 	report := TopicsReport{Topics: topics, Nodes: ids, Changed: []int{}}
@@ -46,8 +42,8 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 			if err := next.SetTopics(id, newTopics); err != nil {
 				return nothingChanged(ctx, err)
 			}
+			next.PendingOf(id).Topics = next.PendingOf(id).Topics.With(topics...)
 			if next.Nodes[at].Topics != n.record.Nodes[at].Topics {
-				next.Nodes[at].NotInformed = true
 				report.Changed = append(report.Changed, id)
 			}
 		}
@@ -65,18 +61,4 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 		n.awaitMeshes(ctx)
 	}
 	return report, err
-}
-
-// informOfTopics sends a node its recorded topics, and reports whether that has changed the node's subscriptions. It
-// does nothing if the network has never had a topic.
-func (n *Network) informOfTopics(ctx context.Context, c *client.Client, node record.Node) (bool, error) {
-	if n.record.Format < record.TopicsFormat {
-		return false, nil
-	}
-
-	changed, err := c.SetTopics(ctx, node.TopicList())
-	if _, isOld := errors.AsType[*client.NoTopicsError](err); isOld && node.Topics == "" {
-		return false, nil // the node runs an earlier release that has no topics, but it subscribes to none anyway
-	}
-	return changed, err
 }

@@ -40,8 +40,13 @@ func generateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 type RestructureReport struct {
 	Network  string          `json:"network"`
 	Topology record.Topology `json:"topology"`
-	Nodes    []NewPeers      `json:"nodes"` // the live nodes
-	Dead     []int           `json:"dead"`  // nodes that have died and were left out, ascending
+	Nodes    []NewPeers      `json:"nodes"` // the nodes of the new graph
+	Dead     []int           `json:"dead"`  // the dead nodes, ascending
+
+	// AreDeadLeftOut says that the topology fits only the number of the live nodes, so the dead ones have no peers.
+	AreDeadLeftOut bool `json:"-"`
+	// Components has the connected components of the live nodes. It is set only if the new graph has dead nodes.
+	Components [][]int `json:"-"`
 }
 
 // NewPeers are the new peers of a node.
@@ -50,9 +55,11 @@ type NewPeers struct {
 	Peers []int `json:"peers"` // ascending
 }
 
-// Restructure gives the live nodes a new topology without restarting them, and waits for the new links. Either all of
-// the nodes change, or none. Node k of the new graph is the live node with the k-th lowest ID, except that nodes with
+// Restructure gives the nodes a new topology without restarting them, and waits for the new links. Either all of
+// the nodes change, or none. Node k of the new graph is the node with the k-th lowest ID, except that nodes with
 // matching names are paired first (see layout.AssignNodes). spec.N is ignored.
+//
+// A dead node gets its new peers when it restarts. It is left out only if the topology is impossible with it.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
 	if err := n.checkStatic(); err != nil {
@@ -64,13 +71,21 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 		if err != nil {
 			return err
 		}
-		next, err := n.restructured(spec, live)
+
+		placed := n.record.IDs()
+		next, err := n.restructured(spec, placed)
+		if err != nil && len(dead) > 0 {
+			if onlyLive, liveErr := n.restructured(spec, live); liveErr == nil {
+				placed, next, err = live, onlyLive, nil
+			}
+		}
 		if err != nil {
 			return err
 		}
 
 		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead}
-		for _, id := range live {
+		report.AreDeadLeftOut = len(placed) < len(next.Nodes)
+		for _, id := range placed {
 			report.Nodes = append(report.Nodes, NewPeers{ID: id, Peers: next.PeerIDs(id)})
 		}
 
@@ -79,12 +94,16 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 			return err
 		})
 	})
+
+	if err == nil && len(report.Dead) > 0 && !report.AreDeadLeftOut {
+		report.Components, _, err = n.components(ctx, nil)
+	}
 	return report, err
 }
 
-// restructured returns the record with the new topology. Dead nodes have no peers in it.
-func (n *Network) restructured(spec topology.Spec, live []int) (record.Network, error) {
-	spec.N = len(live)
+// restructured returns the record with the new topology among some nodes. All other nodes have no peers in it.
+func (n *Network) restructured(spec topology.Spec, ids []int) (record.Network, error) {
+	spec.N = len(ids)
 	spec, err := spec.Resolved()
 	if err != nil {
 		return record.Network{}, problem.AsUsage(err)
@@ -97,10 +116,10 @@ func (n *Network) restructured(spec topology.Spec, live []int) (record.Network, 
 	if err := layout.CheckWeights(&n.record, g); err != nil {
 		return record.Network{}, err
 	}
-	if g.Len() != len(live) {
+	if g.Len() != len(ids) {
 		return record.Network{}, problem.Usagef(
-			"the graph has %s, but the network has %s running",
-			text.Amount(g.Len(), "node"), text.Amount(len(live), "node")).
+			"the graph has %s, but the network has %s",
+			text.Amount(g.Len(), "node"), text.Amount(len(ids), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
 
@@ -109,9 +128,9 @@ func (n *Network) restructured(spec topology.Spec, live []int) (record.Network, 
 		next.Nodes[i].Group = record.NoGroup
 		next.SetPeers(node.ID, nil)
 	}
-	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, live))
+	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, ids))
 
-	for _, group := range n.groupByHost(&next, live) { // other hosts are assumed to have the limits of this machine
+	for _, group := range n.groupByHost(&next, ids) { // other hosts are assumed to have the limits of this machine
 		cost := host.CostOf(&next, record.IDsOf(group.nodes))
 		if err := cost.CheckLinks(); err != nil {
 			return record.Network{}, err

@@ -12,14 +12,15 @@ import (
 func newConnectCommand(c *cli) *cobra.Command {
 	return edgeCommand(c, true, "connect", "Add a link between two nodes", `
 Add a link between two nodes of the running network, making each a peer of the other. The command returns
-when the link is up. The change is applied to both nodes or to neither. For protocols that distinguish
+when the link is up. The change is applied to both nodes or to neither; a dead node gets it when it restarts.
+For protocols that distinguish
 outbound from inbound peers, A has dialed B.`)
 }
 
 func newDisconnectCommand(c *cli) *cobra.Command {
 	return edgeCommand(c, false, "disconnect", "Remove the link between two nodes", `
 Remove the link between two nodes of the running network, so that they are no longer peers. The change is
-applied to both nodes or to neither, except that a dead node is skipped with a warning. The command also
+applied to both nodes or to neither; a dead node gets it when it restarts. The command
 warns if removing the link splits the network.`)
 }
 

@@ -180,6 +180,8 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 		return err
 	}
 
+	network = network.Current(ctx) // hubs and links are those that the nodes have now
+
 	release := holdSignals() // an interrupted command must clear the faults that it has injected
 	defer release()
 	if given.Names() != nil {

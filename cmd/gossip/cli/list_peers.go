@@ -16,7 +16,8 @@ func newListPeersCommand(c *cli) *cobra.Command {
 		Short:      "List the peers of a node",
 		SuggestFor: []string{"peers", "neighbors"},
 		Long: `
-List the peers of a node: the nodes that it knows and sends messages to. In the topology dial, a peer is
+List the peers of a node: the nodes that it knows and sends messages to. A peer is marked (link down) if
+the node has no connection to it, such as after a crash or in a partition. In the topology dial, a peer is
 marked outbound if the node has dialed it, and inbound if it has dialed the node.
 
 With --depth K, the command also lists the peers of those peers, and so on, as a tree of K levels. Each node

@@ -18,13 +18,13 @@ subscribe again when they restart.
 ` + exitStatus(exitNotRunning),
 		Example: "  gossip list-topics\n  gossip list-topics -o json | jq -r '.topics[].topic'",
 		Args:    wants(),
-		RunE: func(*cobra.Command, []string) error {
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			network, err := c.open()
 			if err != nil {
 				return err
 			}
 
-			topics := observe.TopicsOf(network)
+			topics := observe.TopicsOf(cmd.Context(), network)
 			if len(topics.Topics) == 0 {
 				c.noteUnlessJSON("(no subscriptions)")
 			}

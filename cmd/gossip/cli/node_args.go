@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -98,17 +99,23 @@ func cutTag(arg string) (nodes, tag string) {
 
 // openAndChoose opens the network, and returns the nodes that an argument such as 3,7 or 30% selects, ascending.
 // isDrawn reports whether the seed took part in choosing them.
-func (c *cli) openAndChoose(nodes string, seed uint64) (_ *cluster.Network, ids []int, isDrawn bool, _ error) {
+func (c *cli) openAndChoose(ctx context.Context, nodes string, seed uint64) (
+	_ *cluster.Network, ids []int, isDrawn bool, _ error) {
 	network, err := c.open()
 	if err != nil {
 		return nil, nil, false, err
 	}
 
 	rec := network.Record()
+	choice, _ := fault.ParseDraw(nodes, rec.Names())
+	if choice.AreHubs() {
+		rec = network.Current(ctx).Record()
+	}
+
 	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), rec.Degree, seed); err != nil {
 		return nil, nil, false, problem.AsUsage(err)
 	}
-	if choice, _ := fault.ParseDraw(nodes, rec.Names()); choice.AreHubs() {
+	if choice.AreHubs() {
 		c.noteHubs(rec)
 	}
 	return network, text.OrEmpty(ids), isDrawn, nil

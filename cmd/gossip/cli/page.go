@@ -86,10 +86,10 @@ func (c *cli) noteUnlessJSON(format string, args ...any) {
 	}
 }
 
-// noteDead warns that dead nodes did not take part in a change.
+// noteDead says that dead nodes get a change later.
 func (c *cli) noteDead(dead []int) {
 	if len(dead) > 0 {
-		c.noteUnlessJSON("warning: %s dead and could not be notified of the change", text.NodesAre(dead))
+		c.noteUnlessJSON("note: %s dead; the change applies after a restart", text.NodesAre(dead))
 	}
 }
 

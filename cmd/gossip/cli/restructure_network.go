@@ -17,7 +17,7 @@ Change the topology of the running network. TOPOLOGY and PARAM choose the new gr
 topologies lists them.
 
 No node is restarted and no message is lost. Either all nodes switch to their new peers, or all keep their
-old ones. Dead nodes are left out, with a warning.
+old ones. A dead node gets its new peers when it restarts.
 
 Nodes keep the names that they have from a graph file. If the new graph is a file with names, a node takes the
 place that has its name, and the other nodes get the remaining places and names in the order of their IDs.
@@ -44,7 +44,13 @@ place that has its name, and the other nodes get the remaining places and names 
 			if note := network.Record().File.Note; note != "" && !c.quiet {
 				c.noteUnlessJSON("note: %s", text.Printable(note))
 			}
-			c.noteDead(report.Dead)
+			if report.AreDeadLeftOut {
+				c.note("warning: %s dead and left without peers, because this topology fits only the live nodes; "+
+					"gossip connect adds a link", text.NodesAre(report.Dead))
+			} else {
+				c.noteDead(report.Dead)
+			}
+			c.noteSplit(report.Components, len(report.Components) > 1)
 			return c.printNodes(report, network.Record(), "Restructured", "%s now has", report.Nodes)
 		},
 		ValidArgsFunction: completeTopology,

@@ -115,7 +115,7 @@ paused node gets it when it comes back.
 }
 
 func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, seed flags.Seed) error {
-	network, ids, isDrawn, err := c.openAndChoose(nodes, seed.Value)
+	network, ids, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
 	if err != nil {
 		return err
 	}

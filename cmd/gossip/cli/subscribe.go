@@ -73,7 +73,7 @@ func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string,
 		}
 	}
 
-	network, ids, isDrawn, err := c.openAndChoose(nodes, seed.Value)
+	network, ids, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
 	if err != nil {
 		return err
 	}
@@ -92,9 +92,7 @@ func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string,
 	if isDrawn && !seed.Given {
 		c.noteRandomSeed(seed.Value)
 	}
-	if len(report.Dead) > 0 {
-		c.noteUnlessJSON("note: %s dead; the change applies after a restart", text.NodesAre(report.Dead))
-	}
+	c.noteDead(report.Dead)
 	return c.print(subscriptionResult{report, subscribes}, rec)
 }
 

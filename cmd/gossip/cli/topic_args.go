@@ -30,14 +30,14 @@ func (c *cli) addTopicFlag(cmd *cobra.Command, topic *string, usage string) {
 }
 
 // completeTopics offers the topics that have subscribers, and are not among the arguments yet.
-func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
+func (c *cli) completeTopics(cmd *cobra.Command, args []string, _ string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	network, err := c.open()
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 
-	subscribers := network.Record().Subscribers()
+	subscribers := network.Current(cmd.Context()).Record().Subscribers()
 	for _, given := range args[min(len(args), 1):] { // the first argument names nodes
 		delete(subscribers, given)
 	}

@@ -66,7 +66,8 @@ func TestDirectionsOnRecord(t *testing.T) {
 		s.Peers(7), "an edge keeps its direction")
 	require.NoError(t, s.CheckPeers())
 	s.Disconnect(1, 7)
-	assert.Equal(t, record.Node{ID: 7, Peers: "2 4", Inbound: "2", NotInformed: true}, s.Nodes[4])
+	assert.Equal(t, record.Node{ID: 7, Peers: "2 4", Inbound: "2", Pending: record.Pending{Peers: "1 2 4"}},
+		s.Nodes[4])
 	s.Nodes[4].Outbound = "2"
 	assert.ErrorContains(t, s.CheckPeers(), "malformed")
 }

@@ -37,6 +37,11 @@ type Fault struct {
 // IsLinkSetting reports whether f stands for a link setting, see LinkFaults.
 func (f Fault) IsLinkSetting() bool { return f.Kind == 0 }
 
+// ChangesLinks reports whether the fault acts through the conditions of links, and not on processes.
+func (f Fault) ChangesLinks() bool {
+	return f.Kind != fault.Down && f.Kind != fault.Up && f.Kind != fault.Pause
+}
+
 // Including returns the fault with the given nodes added to each of its lists that was written as "all" or "rest".
 func (f Fault) Including(ids ...int) Fault {
 	if f.NodesGrow || f.OthersGrow {

@@ -28,8 +28,8 @@ const (
 	LatestFormat = ConditionsFormat
 )
 
-// Network is what is recorded about a network: enough to find and identify its processes, and to give each
-// node its peers. Its JSON is the state file.
+// Network is what is recorded about a network: enough to find and identify its processes, and to start a new process
+// for any node. Its JSON is the state file.
 type Network struct {
 	Format  int    `json:"format"`
 	Network string `json:"network"`
@@ -87,17 +87,22 @@ type Network struct {
 	Stopping bool `json:"stopping,omitempty"`
 }
 
-// Node is what is recorded about one node.
+// Node is what is recorded about one node. Its peers and topics are those with which its next process starts. A running
+// process owns its peers and topics, which clients can change; see Network.Adopt.
 type Node struct {
 	ID        int    `json:"id"`
 	Addr      string `json:"addr"` // host:port
 	PID       int    `json:"pid"`
 	StartTime uint64 `json:"start_time"` // the start time of the process, see proc.StartTime; 0 where unknown
 
-	Group       int    `json:"group"`            // the node's group, such as its zone, counted from 0; or NoGroup
-	Peers       string `json:"peers"`            // see Network.Peers
-	NotInformed bool   `json:"untold,omitempty"` // the node may not know its recorded peers and topics
-	Topics      string `json:"topics,omitempty"` // the subscribed topics, ascending and separated by commas
+	Group  int    `json:"group"`            // the node's group, such as its zone, counted from 0; or NoGroup
+	Peers  string `json:"peers"`            // see Network.Peers
+	Topics string `json:"topics,omitempty"` // the subscribed topics, ascending and separated by commas
+
+	// Pending names the changes of commands that the running process has yet to receive.
+	Pending Pending `json:"pending,omitzero"`
+	// Untold is what earlier releases wrote in place of Pending; see Network.ConvertUntold.
+	Untold bool `json:"untold,omitempty"`
 
 	// PendingTags lists tag names, separated by spaces. The record has a change of each of these tags that the node may
 	// not have received.

@@ -18,16 +18,30 @@ import (
 // and node 7 with a weight of 2.5.
 func (r *Network) Peers(id int) []wire.Peer {
 	node, _ := r.Node(id)
-	conditions := r.conditionsFrom(id)
+	return r.WithConditions(id, r.plainPeers(node))
+}
 
-	var peers []wire.Peer
+// WithConditions returns a copy of some peers of a node, with the conditions that faults give their links. A peer that
+// is not a node of the network keeps its conditions.
+func (r *Network) WithConditions(id int, peers []wire.Peer) (updated []wire.Peer) {
+	conditions := r.conditionsFrom(id)
+	for _, p := range peers {
+		if _, exists := r.Position(p.ID); exists {
+			p.Conditions = conditions(p.ID)
+		}
+		updated = append(updated, p)
+	}
+	return updated
+}
+
+// plainPeers returns the recorded peers of a node without conditions.
+func (r *Network) plainPeers(node Node) (peers []wire.Peer) {
 	for word := range strings.FieldsSeq(node.Peers) {
 		first, last, weight := parsePeerRange(word)
 		last = min(last, r.NextID-1) // a damaged file may have a huge range
 		for peerID := first; peerID <= last; peerID++ {
 			peer, _ := r.Node(peerID)
-			peers = append(peers, wire.Peer{ID: peerID, Addr: peer.Addr, Weight: weight,
-				Conditions: conditions(peerID)})
+			peers = append(peers, wire.Peer{ID: peerID, Addr: peer.Addr, Weight: weight})
 		}
 	}
 
@@ -59,7 +73,7 @@ func (r *Network) CheckPeers() error {
 
 	peerLists := make([][]wire.Peer, len(r.Nodes))
 	for i, node := range r.Nodes {
-		peerLists[i] = r.Peers(node.ID)
+		peerLists[i] = r.plainPeers(node)
 	}
 	if err := r.checkPeerEdges(peerLists); err != nil {
 		return err
@@ -68,7 +82,7 @@ func (r *Network) CheckPeers() error {
 	// Writing the parsed lists again must give exactly the recorded lists.
 	rewritten := r.Clone()
 	for i, node := range r.Nodes {
-		rewritten.SetPeers(node.ID, peerLists[i])
+		rewritten.writePeers(node.ID, peerLists[i])
 	}
 	if !slices.Equal(rewritten.Nodes, r.Nodes) {
 		return errors.New("the peer lists are malformed")
@@ -97,20 +111,22 @@ func (r *Network) checkPeerEdges(peerLists [][]wire.Peer) error {
 	return nil
 }
 
-// SetPeers records the peers of one node. If they differ from the old ones, the node counts as not informed.
+// SetPeers replaces all peers of one node, and makes that change pending.
 func (r *Network) SetPeers(id int, peers []wire.Peer) {
+	r.writePeers(id, peers)
+	r.PendingOf(id).Peers = Everything
+}
+
+// writePeers sets the peers with which a node starts.
+func (r *Network) writePeers(id int, peers []wire.Peer) {
 	slices.SortFunc(peers, comparePeers)
 	peers = slices.CompactFunc(peers, func(a, b wire.Peer) bool { return a.ID == b.ID })
 
 	at, _ := r.Position(id)
 	node := &r.Nodes[at]
-	before := *node
 	node.Peers = formatPeers(peers)
 	node.Outbound = listDirection(peers, wire.Outbound)
 	node.Inbound = listDirection(peers, wire.Inbound)
-	if *node != before {
-		node.NotInformed = true
-	}
 }
 
 // formatPeers returns ascending peers in the format of Node.Peers.
@@ -137,31 +153,35 @@ func formatPeers(peers []wire.Peer) string {
 
 // PeerIDs returns the IDs of the recorded peers of a node, ascending.
 func (r *Network) PeerIDs(id int) []int {
+	node, _ := r.Node(id)
 	ids := []int{}
-	for _, p := range r.Peers(id) {
+	for _, p := range r.plainPeers(node) {
 		ids = append(ids, p.ID)
 	}
 	return ids
 }
 
 // Degree returns the number of the recorded peers of a node.
-func (r *Network) Degree(id int) int { return len(r.Peers(id)) }
+func (r *Network) Degree(id int) int { return len(r.PeerIDs(id)) }
 
 // Connect makes two nodes peers of each other. An edge that exists keeps its weight.
 func (r *Network) Connect(a, b int) { r.connect(wire.Peer{ID: a}, wire.Peer{ID: b}) }
 
-// connect adds b to the peers of a, and a to the peers of b, unless the edge exists.
+// connect adds b to the peers of a, and a to the peers of b, unless the edge exists. The edge is pending in any case.
 func (r *Network) connect(a, b wire.Peer) {
 	if !slices.Contains(r.PeerIDs(a.ID), b.ID) {
-		r.SetPeers(a.ID, append(r.Peers(a.ID), b))
-		r.SetPeers(b.ID, append(r.Peers(b.ID), a))
+		r.writePeers(a.ID, append(r.Peers(a.ID), b))
+		r.writePeers(b.ID, append(r.Peers(b.ID), a))
 	}
+	r.markEdge(a.ID, b.ID)
 }
 
-// Disconnect removes the edge between two nodes, if there is one.
+// Disconnect removes the edge between two nodes, if there is one. The removal is pending in any case, because one of
+// the processes may have the other as a peer.
 func (r *Network) Disconnect(a, b int) {
-	r.SetPeers(a, slices.DeleteFunc(r.Peers(a), func(p wire.Peer) bool { return p.ID == b }))
-	r.SetPeers(b, slices.DeleteFunc(r.Peers(b), func(p wire.Peer) bool { return p.ID == a }))
+	r.writePeers(a, slices.DeleteFunc(r.Peers(a), func(p wire.Peer) bool { return p.ID == b }))
+	r.writePeers(b, slices.DeleteFunc(r.Peers(b), func(p wire.Peer) bool { return p.ID == a }))
+	r.markEdge(a, b)
 }
 
 // PeersToSend returns what a node is told about other nodes. Without a membership, that is its peers. With a

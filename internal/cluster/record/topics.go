@@ -48,12 +48,27 @@ func (r *Network) SetTopics(id int, topics []string) error {
 			return problem.Usagef("protocol %s does not spread messages, so it has no topics", row.Name).
 				WithHint("start a network with another --protocol")
 		}
-		r.Format = max(r.Format, TopicsFormat)
 	}
 
 	at, _ := r.Position(id)
-	r.Nodes[at].Topics = strings.Join(topics, ",")
+	r.writeTopics(at, topics)
 	return nil
+}
+
+// writeTopics sets the topics with which r.Nodes[at] starts. They must be valid and ascending.
+func (r *Network) writeTopics(at int, topics []string) {
+	if len(topics) > 0 {
+		r.Format = max(r.Format, TopicsFormat)
+	}
+	r.Nodes[at].Topics = strings.Join(topics, ",")
+}
+
+// TopicsAfterPending returns the topics that a process with the given topics has after the pending changes, ascending.
+func (n Node) TopicsAfterPending(current []string) []string {
+	isPending := n.Pending.Topics.Has
+	kept := slices.DeleteFunc(slices.Clone(current), isPending)
+	added := slices.DeleteFunc(n.TopicList(), func(topic string) bool { return !isPending(topic) })
+	return slices.Sorted(slices.Values(append(kept, added...)))
 }
 
 // Subscribers returns the nodes that subscribe to each topic, ascending.
@@ -65,23 +80,4 @@ func (r Network) Subscribers() map[string][]int {
 		}
 	}
 	return byTopic
-}
-
-// CutOff returns those of the given subscribers that cannot be reached from the node origin if only subscribers forward
-// a message. It follows the recorded links, so its result means nothing with a membership.
-func (r Network) CutOff(origin int, subscribers []int) []int {
-	isUnreached := make(map[int]bool, len(subscribers))
-	for _, id := range subscribers {
-		isUnreached[id] = id != origin
-	}
-
-	for queue := []int{origin}; len(queue) > 0; queue = queue[1:] {
-		for _, peer := range r.PeerIDs(queue[0]) {
-			if isUnreached[peer] {
-				isUnreached[peer] = false
-				queue = append(queue, peer)
-			}
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(subscribers), func(id int) bool { return !isUnreached[id] })
 }

@@ -63,7 +63,8 @@ type Peer struct {
 	Direction Direction `json:"direction,omitempty"`
 
 	// OnlyConditions tells a node with a membership not to use this peer as a contact, through which it would join.
-	// The entry only provides the Conditions that apply if the node discovers the peer.
+	// The entry only provides the Conditions that apply if the node discovers the peer. A node without a membership
+	// keeps its peers if all entries of a /REPLACE have this field.
 	OnlyConditions bool `json:"only_conditions,omitempty"`
 
 	Conditions

@@ -132,6 +132,8 @@ type Peer struct {
 
 	// Direction is the direction of the link, as seen by this peer's parent in the tree; "" if unknown.
 	Direction wire.Direction `json:"direction,omitempty"`
+	// IsDown says that the parent in the tree has no link to this peer now.
+	IsDown bool `json:"down,omitempty"`
 	// Peers lists this peer's own peers, except for its parent in the tree. It is empty at the greatest depth.
 	Peers []*Peer `json:"peers,omitempty"`
 	// Shown says that Peers is empty because this node's peers are shown at another place in the tree.
@@ -142,15 +144,15 @@ type Peer struct {
 
 // Peers asks a node for its peers. With a depth above 1 it adds their peers, and so on.
 func Peers(ctx context.Context, network *cluster.Network, node, depth int) (PeerTree, error) {
-	peers, err := Ask(ctx, network, node, (*client.Client).Peers)
+	status, err := Ask(ctx, network, node, (*client.Client).Status)
 	if err != nil {
 		return PeerTree{}, err
 	}
 
-	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
+	tree := PeerTree{Node: node, Peers: make([]*Peer, len(status.Peers))}
 	tree.showsDirections = network.Record().HasDialTopology()
-	for i, peer := range peers {
-		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, parent: node}
+	for i, peer := range status.Peers {
+		tree.Peers[i] = newPeer(peer, node)
 	}
 
 	if depth > 1 {
@@ -165,6 +167,10 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 	tree.Name = names.Name(node)
 	setNames(tree.Peers, names)
 	return tree, nil
+}
+
+func newPeer(p wire.PeerStatus, parent int) *Peer {
+	return &Peer{ID: p.ID, Addr: p.Addr, Direction: p.Direction, IsDown: p.Link != wire.LinkUp, parent: parent}
 }
 
 func setNames(peers []*Peer, names nodename.Table) {
@@ -193,6 +199,9 @@ func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
 		}
 		if t.showsDirections && peer.Direction != "" {
 			suffix += " " + text.Printable(string(peer.Direction))
+		}
+		if peer.IsDown {
+			suffix += " (link down)"
 		}
 		if peer.Shown {
 			suffix += " …"
@@ -231,14 +240,9 @@ func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 
 // addPeers fills in p.Peers. known holds the state of all nodes, by ID.
 func (p *Peer) addPeers(known map[int]cluster.NodeInfo) {
-	directions := make(map[int]wire.Direction)
 	for _, peer := range known[p.ID].Status.Peers {
-		directions[peer.ID] = peer.Direction
-	}
-
-	for _, id := range known[p.ID].Peers {
-		if id != p.parent {
-			p.Peers = append(p.Peers, &Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], parent: p.ID})
+		if peer.ID != p.parent {
+			p.Peers = append(p.Peers, newPeer(peer, p.ID))
 		}
 	}
 }

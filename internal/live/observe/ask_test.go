@@ -8,13 +8,18 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/cluster"
+	"gossip/internal/core/wire"
 )
 
 // squareWithTail is a square 1-2-3-4 with a tail 3-5.
 func squareWithTail() []cluster.NodeInfo {
 	var nodes []cluster.NodeInfo
 	for i, peers := range [][]int{{2, 4}, {1, 3}, {2, 4, 5}, {1, 3}, {3}} {
-		nodes = append(nodes, cluster.NodeInfo{ID: i + 1, Addr: fmt.Sprint("a", i+1), Peers: peers})
+		node := cluster.NodeInfo{ID: i + 1}
+		for _, id := range peers {
+			node.Status.Peers = append(node.Status.Peers, wire.PeerStatus{Peer: wire.Peer{ID: id}, Link: wire.LinkUp})
+		}
+		nodes = append(nodes, node)
 	}
 	return nodes
 }

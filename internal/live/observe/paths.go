@@ -1,52 +1,26 @@
 package observe
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
-	"gossip/internal/real/client"
 )
 
 // paths holds the facts that determine whether a message can get from one node to another.
 type paths struct {
 	rec   record.Network
-	topic string        // the topic of the message; only its subscribers forward it
-	peers map[int][]int // each node's peers, ascending; nil with a membership, which can link any two nodes
-	dead  []int         // the nodes whose process has ended
+	topic string // the topic of the message; only its subscribers forward it
+	dead  []int  // the nodes whose process has ended
 }
 
-// findPaths asks the nodes for their peers, which differ from the recorded peers after a client's /REMOVE or
-// /CONNECT. For a node that does not answer, it uses the recorded peers.
-func findPaths(ctx context.Context, network *cluster.Network, topic string) paths {
-	p := paths{rec: network.Record(), topic: topic}
-	p.dead = slices.DeleteFunc(p.rec.IDs(), network.Alive)
-	if p.rec.HasMembership() {
-		return p
-	}
-
-	p.peers = make(map[int][]int)
-	for _, id := range p.rec.IDs() {
-		p.peers[id] = p.rec.PeerIDs(id)
-	}
-
-	replies, _ := askAll(network, func(id int) ([]wire.Peer, error) {
-		return Ask(ctx, network, id, (*client.Client).Peers)
-	})
-	for _, r := range replies {
-		if r.err != nil {
-			continue
-		}
-		p.peers[r.node] = nil
-		for _, peer := range r.value {
-			p.peers[r.node] = append(p.peers[r.node], peer.ID)
-		}
-	}
+// pathsOf returns the paths of a topic's messages. current is the result of cluster.Network.Current.
+func pathsOf(current *cluster.Network, topic string) paths {
+	p := paths{rec: current.Record(), topic: topic}
+	p.dead = slices.DeleteFunc(p.rec.IDs(), current.Alive)
 	return p
 }
 
@@ -77,8 +51,8 @@ func (p paths) cutOff(holders, wanted []int) []int {
 	model := p.rec.LinkModel()
 	for queue := slices.Clone(holders); len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
-		for to := range isUnreached {
-			if !p.areLinked(from, to) {
+		for _, to := range p.possiblePeers(from) {
+			if !isUnreached[to] {
 				continue
 			}
 			link := model.Wire(from-1, to-1) // the model counts nodes from 0
@@ -92,13 +66,20 @@ func (p paths) cutOff(holders, wanted []int) []int {
 	return slices.DeleteFunc(slices.Clone(wanted), func(id int) bool { return !isUnreached[id] })
 }
 
-// areLinked reports whether two nodes can have a link. Without a membership, each must list the other as a peer.
-func (p paths) areLinked(a, b int) bool {
-	if p.peers == nil {
-		return true
+// possiblePeers returns the nodes to which a node can have a link. A membership can link any two nodes.
+func (p paths) possiblePeers(id int) []int {
+	if p.rec.HasMembership() {
+		return p.rec.IDs()
 	}
-	return slices.Contains(p.peers[a], b) && slices.Contains(p.peers[b], a)
+	return p.rec.PeerIDs(id)
 }
+
+// liveSubscribers returns the live nodes that subscribe to the topic, ascending.
+func (p paths) liveSubscribers() []int {
+	return slices.DeleteFunc(p.rec.Subscribers()[p.topic], p.isDead)
+}
+
+func (p paths) isDead(id int) bool { return slices.Contains(p.dead, id) }
 
 // noPathText says that nodes are cut off from the origin of a message.
 func noPathText(cutOff []int, origin int) string {

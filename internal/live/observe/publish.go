@@ -101,7 +101,8 @@ func prepareOrigin(ctx context.Context, network *cluster.Network, origin *client
 		return nil, err
 	}
 	if o.Topic != "" {
-		if err := checkSubscribers(ctx, network, origin, o); err != nil {
+		network = network.Current(ctx) // the waiter counts the same subscribers
+		if err := checkSubscribers(ctx, pathsOf(network, o.Topic), origin, o); err != nil {
 			return nil, err
 		}
 	}

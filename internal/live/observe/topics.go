@@ -14,7 +14,7 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Topics are the recorded subscriptions of a network.
+// Topics are the subscriptions of a network.
 type Topics struct {
 	Topics []Topic `json:"topics"` // sorted by name
 }
@@ -27,7 +27,8 @@ type Topic struct {
 }
 
 // TopicsOf lists the topics to which at least one node subscribes.
-func TopicsOf(network *cluster.Network) Topics {
+func TopicsOf(ctx context.Context, network *cluster.Network) Topics {
+	network = network.Current(ctx)
 	subscribers := network.Record().Subscribers()
 	isLiveSubscriber := make(map[int]bool)
 	for _, node := range network.Record().Nodes {
@@ -65,7 +66,7 @@ func (t Topics) WriteText(p text.Page) error {
 
 // checkSubscribers fails if the origin does not support topics, or if there is no subscriber to wait for. It warns
 // if some subscribers cannot get the message.
-func checkSubscribers(ctx context.Context, network *cluster.Network, origin *client.Client, o OriginOptions) error {
+func checkSubscribers(ctx context.Context, p paths, origin *client.Client, o OriginOptions) error {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	if err := origin.CheckTopics(ctx); err != nil {
@@ -73,19 +74,7 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 	}
 
 	id := origin.Identity().Node
-	live := liveSubscribers(network, o.Topic)
-	if len(live) == 0 && hasUnrecordedSubscriber(ctx, network, o.Topic) {
-		if o.Wait == nil {
-			return nil // without a warning, because topicWarning knows only the recorded subscriptions
-		}
-		return &problem.Error{
-			Kind: problem.Missed,
-			Text: fmt.Sprintf("nothing was sent: only clients have subscribed nodes to topic %q, and --wait counts "+
-				"the recorded subscriptions", o.Topic),
-			Hint: "omit --wait, or record them with gossip subscribe NODES " + text.ShellArgument(o.Topic),
-		}
-	}
-	if len(live) == 0 && o.Wait != nil {
+	if len(p.liveSubscribers()) == 0 && o.Wait != nil {
 		return &problem.Error{
 			Kind: problem.Missed,
 			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
@@ -99,26 +88,18 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 	if err != nil {
 		return fmt.Errorf("query node %d: %w", id, err)
 	}
-	if warning := topicWarning(network.Record(), o.Topic, id, peers, live); warning != "" {
+	if warning := p.topicWarning(id, peers); warning != "" {
 		o.Note("warning: %s", warning)
 	}
 	return nil
 }
 
-// hasUnrecordedSubscriber asks the nodes whether any of them subscribes to a topic. The state file cannot tell,
-// because it does not record a client's /SUBSCRIBE.
-func hasUnrecordedSubscriber(ctx context.Context, network *cluster.Network, topic string) bool {
-	replies, _ := askAll(network, func(id int) (wire.Status, error) {
-		return Ask(ctx, network, id, (*client.Client).Status)
-	})
-	subscribes := func(r reply[wire.Status]) bool { return slices.Contains(r.value.Topics, topic) }
-	return slices.ContainsFunc(replies, subscribes)
-}
-
 // topicWarning says which live subscribers a message from the origin cannot reach. It returns "" if it finds no
-// obstacle. peers are the origin's peers, and live are the live subscribers.
-func topicWarning(rec record.Network, topic string, origin int, peers []wire.Peer, live []int) string {
-	subscribes := func(p wire.Peer) bool { return slices.Contains(live, p.ID) }
+// obstacle. peers are the origin's peers.
+func (p paths) topicWarning(origin int, peers []wire.Peer) string {
+	topic := p.topic
+	live := p.liveSubscribers()
+	subscribes := func(peer wire.Peer) bool { return slices.Contains(live, peer.ID) }
 	switch {
 	case len(live) == 0:
 		return fmt.Sprintf("no live node subscribes to topic %q; gossip list-topics shows the subscriptions", topic)
@@ -127,27 +108,21 @@ func topicWarning(rec record.Network, topic string, origin int, peers []wire.Pee
 	case !slices.ContainsFunc(peers, subscribes):
 		return fmt.Sprintf("no live peer of node %d subscribes to topic %q, and only subscribers forward its messages",
 			origin, topic)
-	case rec.HasMembership():
-		return "" // the links change, so the recorded links cannot show that a subscriber is cut off
 	}
 
-	if cutOff := rec.CutOff(origin, live); len(cutOff) > 0 {
+	p.rec.Faults = nil // the warning is about subscriptions; a wait names the faults
+	if cutOff := p.cutOff([]int{origin}, live); len(cutOff) > 0 {
 		return fmt.Sprintf("no path of live subscribers of topic %q leads from node %d to %s, and only "+
 			"subscribers forward its messages", topic, origin, text.Nodes(cutOff))
 	}
 	return ""
 }
 
-// topicHint explains a missed goal if some subscribers may have no path to the origin. Otherwise it returns "".
+// topicHint explains a missed goal in a network with a membership, whose changing links may not have connected the
+// subscribers. Otherwise it returns "".
 func (w *Waiter) topicHint(rec record.Network, origin int) string {
-	if w.topic == "" {
+	if w.topic == "" || !rec.HasMembership() {
 		return ""
-	}
-	if !rec.HasMembership() {
-		live := liveSubscribers(w.network, w.topic)
-		if len(rec.CutOff(origin, live)) == 0 {
-			return ""
-		}
 	}
 	return subscribersHint(origin)
 }
@@ -155,10 +130,6 @@ func (w *Waiter) topicHint(rec record.Network, origin int) string {
 func subscribersHint(origin int) string {
 	return fmt.Sprintf("only subscribers forward the messages of a topic, so each needs a path of subscribers to "+
 		"node %d; gossip subscribe adds subscribers", origin)
-}
-
-func liveSubscribers(network *cluster.Network, topic string) []int {
-	return slices.DeleteFunc(network.Record().Subscribers()[topic], func(id int) bool { return !network.Alive(id) })
 }
 
 // markOutsiders marks the nodes that do not subscribe to the topic of the message, so that a summary leaves

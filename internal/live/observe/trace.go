@@ -68,6 +68,9 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 		return t, err
 	}
 
+	if t.Topic != "" {
+		rec = network.Current(ctx).Record()
+	}
 	t.markOutsiders(rec)
 	t.CountHonest(rec.Byzantine())
 	if !rec.HasMembership() {

@@ -215,7 +215,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	case t.hasTooFewPaths:
 		return result, w.unattainableError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffHint)
 	}
-	return result, w.timeoutError(result, t, wanted)
+	return result, w.timeoutError(ctx, result, t, wanted)
 }
 
 // collect gathers the replies of the nodes until enough nodes have the messages, the goal has become unattainable,
@@ -236,8 +236,12 @@ func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 		})
 	}
 
-	found := make(chan paths, 1)
-	tasks.Go(func() { w.findPathsLater(waiting, found) })
+	// The paths are checked once, and again whenever a node has ended.
+	pathRequests := make(chan struct{}, 1)
+	defer close(pathRequests)
+	pathRequests <- struct{}{}
+	found := make(chan paths)
+	tasks.Go(func() { w.findPathsLater(waiting, pathRequests, found) })
 
 	// Canceling makes all remaining calls of await return, and their replies end the loop.
 	cancelAfterCounting := sync.OnceFunc(func() { time.AfterFunc(countingTime, cancel) })
@@ -248,6 +252,9 @@ func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 			w.Progress(len(t.reached), t.live)
 		case r := <-replies:
 			t.add(r)
+			if r.err == errNodeEnded && len(pathRequests) == 0 {
+				pathRequests <- struct{}{}
+			}
 		case p := <-found:
 			w.checkPaths(t, p, wanted.Origin)
 		}
@@ -266,49 +273,6 @@ func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 		}
 	}
 	return t
-}
-
-// findPathsLater sends the paths of the network after pathCheckDelay, unless the wait has ended by then.
-func (w *Waiter) findPathsLater(ctx context.Context, found chan<- paths) {
-	if !wait.Sleep(ctx, pathCheckDelay) {
-		return
-	}
-	network, err := w.network.Reload()
-	if err != nil {
-		return
-	}
-	p := findPaths(ctx, network, w.topic)
-	if ctx.Err() == nil {
-		found <- p
-	}
-}
-
-// checkPaths checks whether so many nodes have no path that the goal cannot be met. If so, it records these nodes
-// in t. If the end of a fault may still give enough of them a path, it warns, and the wait goes on. Otherwise it sets
-// t.hasTooFewPaths, which ends the wait.
-func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
-	if slices.Contains(p.dead, origin) {
-		// The search for paths starts at the known holders. The peers of a dead origin may hold the message without
-		// having replied yet. They would then be missing from the holders, and the search could miss paths.
-		return
-	}
-
-	holders := append([]int{origin}, t.reached...)
-	areTooMany := func(cutOff []int) bool { return t.live-len(cutOff) < w.Coverage.Of(t.live) }
-	cutOff := p.cutOff(holders, t.awaited)
-	if !areTooMany(cutOff) {
-		return
-	}
-
-	t.cutOff = cutOff
-	t.cutOffHint = p.hint(cutOff, origin)
-
-	mayEnd := func(f record.Fault) bool { return f.IsTimed || w.AwaitsHeal }
-	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.awaited)
-	t.hasTooFewPaths = areTooMany(cutOffAfterFaults)
-	if !t.hasTooFewPaths {
-		w.note("warning: %s; waiting up to %v for a fault to end", noPathText(cutOff, origin), w.Timeout)
-	}
 }
 
 // withTimeout returns a context that ends when the wait times out. With w.awaitsTimers, that moment depends on the

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ func (w *Waiter) unattainableError(s *Spread, reason, hint string) error {
 }
 
 // timeoutError is the error when too few nodes were reached in time.
-func (w *Waiter) timeoutError(s *Spread, t *tally, wanted wire.AwaitRequest) error {
+func (w *Waiter) timeoutError(ctx context.Context, s *Spread, t *tally, wanted wire.AwaitRequest) error {
 	slices.Sort(t.lacking)
 	lack := "lack"
 	if len(t.lacking) == 1 {
@@ -43,12 +44,14 @@ func (w *Waiter) timeoutError(s *Spread, t *tally, wanted wire.AwaitRequest) err
 	}
 
 	rec := w.network.Record()
-	if current, err := w.network.Reload(); err == nil { // faults may have changed during the wait
-		rec = current.Record()
+	pathHint := ""
+	if p, ok := w.findPaths(ctx); ok { // faults, links and subscriptions may have changed during the wait
+		rec = p.rec
+		pathHint = p.explainLack(t, wanted.Origin)
 	}
 	hint := cmp.Or(
 		faultsHint(rec.Faults, record.Fault.Blocks),
-		t.cutOffHint,
+		pathHint,
 		w.topicHint(rec, wanted.Origin),
 		missedHint(rec.ProtocolInfo(), several),
 	)
@@ -60,6 +63,15 @@ func (w *Waiter) timeoutError(s *Spread, t *tally, wanted wire.AwaitRequest) err
 			within, &w.Coverage, text.Nodes(t.lacking), lack, what),
 		Hint: hint,
 	}
+}
+
+// explainLack says which of the nodes that lack a message can no longer get it, and why. It returns "" if all can.
+func (p paths) explainLack(t *tally, origin int) string {
+	holders := slices.DeleteFunc(append([]int{origin}, t.reached...), p.isDead)
+	if cutOff := p.cutOff(holders, t.lacking); len(cutOff) > 0 {
+		return noPathText(cutOff, origin) + "\n" + p.hint(cutOff, origin)
+	}
+	return ""
 }
 
 // faultsHint names the faults for which isCause is true, one per line. It returns "" if there are none.

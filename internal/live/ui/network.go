@@ -13,6 +13,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/web/recording"
@@ -72,6 +73,7 @@ type follower struct {
 
 	surveyedAt time.Time           // when the last survey ended
 	resting    recording.Recording // the network at the last survey, without messages; recordings start as copies of it
+	record     record.Network      // the record with the peers and topics of the last survey
 	running    int                 // the number of running nodes at the last survey
 	latency    time.Duration       // the longest latency of the links
 
@@ -177,7 +179,7 @@ func (f *follower) trace(ctx context.Context) {
 
 	for _, ofOneTopic := range splitByTopic(all) {
 		r := f.resting
-		setTopic(&r, ofOneTopic[0].Topic, f.network.Record())
+		setTopic(&r, ofOneTopic[0].Topic, f.record)
 		addTraced(&r, ofOneTopic, start, f.latency)
 		f.send("recording", r)
 	}

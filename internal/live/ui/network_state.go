@@ -92,7 +92,8 @@ func (f *follower) survey(ctx context.Context) error {
 		return err
 	}
 
-	rec := f.network.Record()
+	rec := f.network.RecordWith(nodes)
+	f.record = rec
 	f.resting = restingNetwork(rec, nodes)
 	f.latency = rec.LongestLatency()
 	f.surveyedAt = time.Now()

@@ -131,20 +131,6 @@ func messagesRequest(which, topic string) []byte {
 	return []byte(wire.VerbMessages + ":" + payload + "\n")
 }
 
-// Peers returns the peers of the node, ascending by ID.
-func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {
-	s, err := c.Status(ctx)
-	if err != nil {
-		return nil, err
-	}
-
-	peers := make([]wire.Peer, len(s.Peers))
-	for i, p := range s.Peers {
-		peers[i] = p.Peer
-	}
-	return peers, nil
-}
-
 // Members returns the members that the node knows.
 func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
 	var reply wire.MembersReply
@@ -195,16 +181,6 @@ func (c *Client) FetchState(ctx context.Context) (incomplete bool, _ error) {
 func (c *Client) SetInput(ctx context.Context, input float64) (reply wire.ChangeReply, _ error) {
 	err := c.call(ctx, wire.VerbInput, wire.InputRequest{Input: &input}, &reply)
 	return reply, err
-}
-
-// SetPeers replaces all peers of the node, and reports whether that changed anything.
-func (c *Client) SetPeers(ctx context.Context, peers []wire.Peer) (bool, error) {
-	if peers == nil {
-		peers = []wire.Peer{} // encodes as [] instead of null
-	}
-	var reply wire.ChangeReply
-	err := c.call(ctx, wire.VerbReplace, peers, &reply)
-	return reply.Changed, err
 }
 
 // Ready waits until the node has a link to every peer, or until shortly before the deadline of ctx. Without a

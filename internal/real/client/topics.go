@@ -33,17 +33,24 @@ func (c *Client) CheckTopics(ctx context.Context) error {
 	return err
 }
 
-// SetTopics replaces all subscriptions of the node, and reports whether that changed anything.
-func (c *Client) SetTopics(ctx context.Context, topics []string) (bool, error) {
-	if err := c.CheckTopics(ctx); err != nil {
-		return false, err
-	}
+// Subscribe adds subscriptions to those of the node.
+func (c *Client) Subscribe(ctx context.Context, topics []string) error {
+	return c.changeTopics(ctx, wire.VerbSubscribe, topics)
+}
 
-	var reply wire.TopicsReply
-	list := append([]string{}, topics...) // never nil, because the node refuses null
-	request := wire.TopicsRequest{Topics: list, Only: true}
-	err := c.call(ctx, wire.VerbSubscribe, request, &reply)
-	return reply.Changed, err
+// Unsubscribe ends subscriptions of the node.
+func (c *Client) Unsubscribe(ctx context.Context, topics []string) error {
+	return c.changeTopics(ctx, wire.VerbUnsubscribe, topics)
+}
+
+func (c *Client) changeTopics(ctx context.Context, verb string, topics []string) error {
+	if len(topics) == 0 {
+		return nil
+	}
+	if err := c.CheckTopics(ctx); err != nil {
+		return err
+	}
+	return c.call(ctx, verb, wire.TopicsRequest{Topics: topics}, new(wire.TopicsReply))
 }
 
 // Post is like Publish, but the message may have a topic or be urgent.

@@ -10,7 +10,7 @@ import (
 
 func TestANodeWithoutTopicsIsNamedAsSuch(t *testing.T) {
 	const refusal = `{"error":"unknown verb \"/SUBSCRIBE\""}` + "\n"
-	_, err := sending(t, refusal).SetTopics(t.Context(), []string{"a"})
+	err := sending(t, refusal).Subscribe(t.Context(), []string{"a"})
 	assert.ErrorAs(t, err, new(*NoTopicsError))
 	_, err = sending(t, refusal).FetchTopic(t.Context(), wire.All, "a")
 	assert.ErrorAs(t, err, new(*NoTopicsError))

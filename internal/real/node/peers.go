@@ -296,3 +296,25 @@ func (n *Node) setPeers(d *driver, peers map[gossip.NodeID]wire.Peer) bool {
 	}
 	return changed
 }
+
+// hasOnlyConditions reports whether a list has entries, and none of them asks for a peer.
+func hasOnlyConditions(list []wire.Peer) bool {
+	return len(list) > 0 && !slices.ContainsFunc(list, func(p wire.Peer) bool { return !p.OnlyConditions })
+}
+
+// setPeerConditions changes the conditions of the listed peers. It skips an entry that is not a peer.
+func (n *Node) setPeerConditions(d *driver, list []wire.Peer) (changed bool) {
+	for _, entry := range list {
+		known := d.peer(gossip.NodeID(entry.ID))
+		if known == nil {
+			continue
+		}
+
+		updated := known.Peer
+		updated.Conditions = entry.Conditions
+		if isChanged := n.addPeer(d, updated); isChanged {
+			changed = true
+		}
+	}
+	return changed
+}

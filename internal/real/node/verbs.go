@@ -190,12 +190,16 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 		return invalid(err)
 	}
 
-	changed := false
-	n.do(func(d *driver) { changed = n.dropPeer(d, id) })
-	if !changed {
-		return invalid(errNoPeer(id, n.cfg.ID))
+	result, err := n.change(func(d *driver) (bool, error) {
+		if !n.dropPeer(d, id) {
+			return false, invalid(errNoPeer(id, n.cfg.ID))
+		}
+		return true, nil
+	})
+	if err != nil {
+		return err
 	}
-	return reply(out, wire.ChangeReply{Node: n.cfg.ID, Changed: true})
+	return reply(out, result)
 }
 
 func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
@@ -232,6 +236,9 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 		d.followConduct(list)
 		if n.cfg.hasMembership() {
 			return d.setConditions(list), nil
+		}
+		if hasOnlyConditions(list) {
+			return n.setPeerConditions(d, list), nil
 		}
 		return n.setPeers(d, peers), nil
 	})
