@@ -38,8 +38,8 @@ type AddReport struct {
 	Peers []int // ascending
 }
 
-// AddNode starts a node with a new ID, makes it a peer of others and waits for the links. If that fails,
-// nothing is changed.
+// AddNode starts a node with a new ID, makes it a peer of others and waits for the links and the data. If
+// the links fail, nothing is changed.
 func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) {
 	var report AddReport
 	err := n.update(ctx, func() error {
@@ -62,6 +62,10 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 		n.awaitSharedState(ctx, report.Node)
 		return nil
 	})
+
+	if err == nil {
+		n.awaitCatchUp(ctx, report.Node.ID)
+	}
 	return report, err
 }
 

@@ -26,6 +26,7 @@ type launch struct {
 	dir      statedir.NetworkDir
 	total    int           // the number of nodes to start
 	journals map[int]int64 // the sizes of the journals in bytes, by node ID
+	progress host.Progress // shows the handover of a replaced process
 }
 
 // bind begins a launch of the nodes with the given IDs in the record next. It binds all their ports or none.
@@ -123,7 +124,7 @@ func (l *launch) spawn(ctx context.Context, o host.SpawnOptions, progress func(r
 // commit commits the launch on all hosts. It continues if ctx ends, so that the caller knows what the hosts have done.
 func (l *launch) commit(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx)
-	errs := parallel.Each(l.hosts, func(h host.Launch) error { return h.Commit(ctx, l.next) })
+	errs := parallel.Each(l.hosts, func(h host.Launch) error { return h.Commit(ctx, l.next, l.progress) })
 	return cmp.Or(errs...)
 }
 

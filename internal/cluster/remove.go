@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/topology"
 )
@@ -17,13 +18,13 @@ type RemoveOptions struct {
 
 // RemoveReport says what RemoveNode did.
 type RemoveReport struct {
-	Neighbors    []int         // the nodes that had the removed node as a peer, ascending
-	NotInformed  []int         // the neighbors that could not be informed, because they are dead or stalled
-	Plan         topology.Plan // what Rewire changed
-	Components   [][]int       // the connected components of the live nodes, see topology.Components
-	Split        bool          // the neighbors are in several components now
-	Stopped      bool          // the node was the last live one, so the network was stopped
-	MessagesLost bool          // no peer took over the messages that only this node had
+	Neighbors   []int         // the nodes that had the removed node as a peer, ascending
+	NotInformed []int         // the neighbors that could not be informed, because they are dead or stalled
+	Plan        topology.Plan // what Rewire changed
+	Components  [][]int       // the connected components of the live nodes, see topology.Components
+	Split       bool          // the neighbors are in several components now
+	Stopped     bool          // the node was the last live one, so the network was stopped
+	host.Loss                 // what the node could not hand over
 }
 
 // RemoveNode removes a node, which may be dead or stalled. A running node first hands the messages that it has
@@ -112,7 +113,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 		return err
 	}
 
-	if report.MessagesLost, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
+	if report.Loss, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
 	n.awaitMeshes(ctx)
@@ -125,16 +126,18 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 }
 
 // finishRemoval ends the node that is being removed, deletes it from the record, and informs its neighbors.
-func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
+func (n *Network) finishRemoval(ctx context.Context) (loss host.Loss, err error) {
 	rec := &n.record
 	node, err := rec.Node(rec.Removing)
 	if err != nil {
-		return false, err
+		return loss, err
 	}
 
 	canHandOn := n.inspect(node).CanReply() // the node can pass its messages to a peer
-	if messagesLost, err = n.hostOf(rec, node.ID).End(ctx, node); err != nil {
-		return false, err
+	loss, err = n.hostOf(rec, node.ID).End(ctx, node, n.handoverProgress(node.ID))
+	n.showProgress("")
+	if err != nil {
+		return loss, err
 	}
 	n.evict(ctx, node.ID)
 
@@ -151,9 +154,10 @@ func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err err
 	rec.Removing = 0
 	_, _ = n.inform(ctx, n.notInformed())
 
-	if rec.Durable && (messagesLost || !canHandOn) {
-		return true, nil // the node's journal stays, since it may have the only copies of some messages
+	if rec.Durable && (loss.MessagesLost || !canHandOn) {
+		loss.MessagesLost = true
+		return loss, nil // the node's journal stays, since it may have the only copies of some messages
 	}
 	n.removeFiles(rec, node.ID)
-	return messagesLost, nil
+	return loss, nil
 }

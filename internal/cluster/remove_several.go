@@ -7,25 +7,28 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/host"
 	"gossip/topology"
 )
 
-// Removals says what RemoveNodes did. Its lists of nodes are ascending. Apart from Removed and WithLostMessages, they
-// have only nodes that remain.
+// Removals says what RemoveNodes did. Its lists of nodes are ascending. Apart from Removed, they have
+// only nodes that remain.
 type Removals struct {
-	Removed          []int         // the nodes that were removed
-	WithLostMessages []int         // the removed nodes whose messages no peer took over
-	Neighbors        []int         // the nodes that had a removed one as a peer
-	NotInformed      []int         // the neighbors that could not be informed
-	Plan             topology.Plan // what Rewire changed
-	Components       [][]int       // the connected components of the live nodes after the last removal
-	Split            bool          // the removals have put the neighbors into several components
-	Stopped          bool          // no live node remained, so the network was stopped
+	Removed     []int             // the nodes that were removed
+	Losses      map[int]host.Loss // what removed nodes could not hand over, by node ID
+	Neighbors   []int             // the nodes that had a removed one as a peer
+	NotInformed []int             // the neighbors that could not be informed
+	Plan        topology.Plan     // what Rewire changed
+	Components  [][]int           // the connected components of the live nodes after the last removal
+	Split       bool              // the removals have put the neighbors into several components
+	Stopped     bool              // no live node remained, so the network was stopped
+	Kept        int               // the last live node of a durable network, which stays in the stopped network
 }
 
 // RemoveNodes removes nodes one after the other, as RemoveNode does. If one of them does not exist, it removes none.
 // After any other error, the result lists the nodes that were removed before the error.
 func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (all Removals, err error) {
+	all.Losses = make(map[int]host.Loss)
 	ids = sortedSet(ids)
 	for _, id := range ids {
 		// A node that is gone may still have tokens on the rings of other nodes. RemoveNode accepts such a node.
@@ -41,6 +44,9 @@ func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (
 			break
 		}
 		all.add(id, report)
+		if report.Stopped && n.record.Durable {
+			all.Kept = id
+		}
 	}
 
 	all.finish()
@@ -97,7 +103,7 @@ func (n *Network) removalOrder(ctx context.Context, ids []int) []int {
 func (r *Removals) add(id int, report RemoveReport) {
 	r.Removed = append(r.Removed, id)
 	if report.MessagesLost {
-		r.WithLostMessages = append(r.WithLostMessages, id)
+		r.Losses[id] = report.Loss
 	}
 	r.Neighbors = append(r.Neighbors, report.Neighbors...)
 	r.NotInformed = append(r.NotInformed, report.NotInformed...)
@@ -114,7 +120,6 @@ func (r *Removals) add(id int, report RemoveReport) {
 // finish leaves out what a later removal has made irrelevant, and sorts the lists.
 func (r *Removals) finish() {
 	r.Removed = sortedSet(r.Removed)
-	r.WithLostMessages = sortedSet(r.WithLostMessages)
 
 	isRemoved := func(id int) bool { return slices.Contains(r.Removed, id) }
 	for _, list := range []*[]int{&r.Neighbors, &r.NotInformed, &r.Plan.Unrestored, &r.Plan.Raised} {

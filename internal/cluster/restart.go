@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/wait"
+	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 )
@@ -26,16 +27,17 @@ type RestartReport struct {
 
 	// MessagesLost is true if no peer took over the messages that only this node had.
 	MessagesLost bool `json:"forsaken"`
+	// Unconfirmed is the number of messages that are not known to be at a peer.
+	Unconfirmed int `json:"unconfirmed,omitempty"`
 }
 
 // RestartNode replaces the process of a node by a new one with the same ID, address and peers. The new process gets
 // the messages from its peers, and from its journal if the network is durable. RestartNode waits for the links to
-// all peers that are not dead or stalled. If the new process does not start, nothing is changed.
+// all peers that are not dead or stalled, and for their data. If the new process does not start, nothing is changed.
 func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error) {
 	var report RestartReport
 	err := n.update(ctx, func() error {
-		err := n.CheckNode(id)
-		if err != nil {
+		if err := n.CheckNode(id); err != nil {
 			return err
 		}
 		if err := n.checkReachable(id); err != nil {
@@ -44,9 +46,12 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 
 		report.Was = n.adoptWithPeers(ctx, []int{id})[0].State
 		report.Peers = n.record.PeerIDs(id)
-		if report.MessagesLost, err = n.replaceProcess(ctx, id); err != nil {
+		loss, err := n.replaceProcess(ctx, id)
+		if err != nil {
 			return err
 		}
+		report.MessagesLost = loss.MessagesLost
+		report.Unconfirmed = loss.Unconfirmed
 
 		ctx := context.WithoutCancel(ctx)
 		_ = n.awaitLinks(ctx, id, report.Peers) // a peer whose link is not up in time counts as stalled
@@ -65,11 +70,15 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		report.Damage = info.Status.Damage
 		return info.Problem
 	})
+
+	if err == nil {
+		n.awaitCatchUp(ctx, id)
+	}
 	return report, err
 }
 
-// awaitSharedState waits until a new process has fetched the shared state from its peers. Otherwise a user who restarts
-// all nodes in turn could end the last old process before any new one has the state, and keys would be lost.
+// awaitSharedState makes a new process fetch the shared state from its peers, and waits for that. If the state is too
+// large for this wait, awaitCatchUp waits for the rest.
 func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -79,7 +88,7 @@ func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	}
 }
 
-// awaitRestarted waits until the restarted nodes have their links and the shared state. A node counts as restarted if
+// awaitRestarted waits until the restarted nodes have their links and their data. A node counts as restarted if
 // the record "before" has another PID for it. The wait for links is short, because a fault may still keep a node from
 // its peers.
 func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
@@ -97,31 +106,37 @@ func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
 		}
 		return err
 	})
+	n.awaitCatchUp(ctx, record.IDsOf(restarted)...)
 }
 
 // replaceProcess starts a new process for a node. It ends the old process only when the new one is ready and has been
 // recorded, either in the state file or by the node's slice.
-func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool, _ error) {
+func (n *Network) replaceProcess(ctx context.Context, id int) (loss host.Loss, _ error) {
 	ids := []int{id}
 	next := n.record.Clone()
 	next.EndOutage(id)
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
-		return false, problem.WithHint(nothingChanged(ctx, err), n.restartHint(id, err))
+		return loss, problem.WithHint(nothingChanged(ctx, err), n.restartHint(id, err))
 	}
 
+	l.progress = n.handoverProgress(id)
+	defer n.showProgress("")
 	err = l.run(ctx, func() (err error) {
 		if err := n.saveRecord(next); err != nil {
 			return nothingChanged(ctx, err)
 		}
 		ctx := context.WithoutCancel(ctx)
 		// A launch of one node has one host.
-		if messagesLost, err = l.hosts[0].EndReplaced(ctx); err != nil {
+		if loss, err = l.hosts[0].EndReplaced(ctx); err != nil {
 			return err
 		}
 		return n.rejoin(ctx, ids, l.readingTime())
 	})
-	return messagesLost && !next.Durable, err // a durable node gets its messages back from its journal
+	if next.Durable {
+		return host.Loss{}, err // the node gets its messages back from its journal
+	}
+	return loss, err
 }
 
 // restartHint says what to do if the port of a node could not be bound for its new process.

@@ -22,6 +22,10 @@ type StateDir struct {
 	// network that StopAll skips, and when a stop loses logs.
 	Warn func(text string)
 
+	// Progress, unless nil, is called repeatedly with a line of text while nodes hand over or fetch their data, and
+	// with "" when they are done.
+	Progress func(line string)
+
 	// LockWait is how long to wait for another command that changes the same network. 0 means
 	// statedir.StopLockWait for a stop, and statedir.LockWait for everything else.
 	LockWait time.Duration

@@ -66,7 +66,7 @@ func newAddNodeCommand(c *cli) *cobra.Command {
 		Short: "Add a node to the running network",
 		Long: `
 Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
-The command returns when the links are up. If the protocol guarantees delivery, the new node also receives the
+The command returns when the links are up. If the protocol guarantees delivery, the new node first fetches the
 messages that were sent before it joined: those without a topic, and those of its topics that its peers
 subscribe to.
 

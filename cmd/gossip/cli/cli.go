@@ -134,6 +134,7 @@ func (c *cli) wantsJSON() bool { return c.output == outputJSON }
 // findStateDir returns the directory with the state of all networks.
 func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 	dir.Warn = c.warnOnce
+	dir.Progress = c.transferProgress()
 	dir.Slices = c.slicePool
 
 	if c.stateDir != "" {

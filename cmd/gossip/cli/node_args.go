@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -57,6 +59,11 @@ func (c *cli) parseNode(arg string) (int, error) {
 // parseNodeList returns the nodes of a comma-separated list of nodes and ranges.
 func (c *cli) parseNodeList(arg string) ([]int, error) {
 	return withNodeNames(c, func(names nodename.Table) ([]int, error) { return names.FindAll(arg) })
+}
+
+// wantsNodes checks the arguments NODE... of a command.
+func wantsNodes(cmd *cobra.Command, args []string) error {
+	return wants("a node ID")(cmd, args[:min(len(args), 1)]) // any number of further nodes may follow
 }
 
 // parseNodes returns the nodes of several arguments. Each argument is a node, or else a list as for parseNodeList.

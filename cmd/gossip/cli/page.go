@@ -104,13 +104,6 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	}
 }
 
-// noteMessagesLost warns that messages or keys were lost with the process of a node.
-func (c *cli) noteMessagesLost(node int) {
-	c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
-		"anything that was stored only there is lost",
-		text.NodePrefix, node)
-}
-
 // noteDamage warns that the journal of a node was damaged, unless the description of the damage is empty.
 func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {

@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 )
 
 type removeNodeResult struct {
@@ -20,6 +23,9 @@ type removeNodeResult struct {
 	Components   [][]int       `json:"components"`       // the connected components of the remaining network
 	Stopped      bool          `json:"stopped"`          // no live node remained, so the network was stopped
 	MessagesLost bool          `json:"forsaken"`         // a removed node could not hand over its messages to a peer
+
+	Unconfirmed int `json:"unconfirmed,omitempty"` // the number of messages that are not known to be at a peer
+	Kept        int `json:"kept,omitempty"`        // the one of Nodes that stays in the stopped durable network
 }
 
 // rewireResult is a topology.Plan as JSON.
@@ -32,7 +38,9 @@ type rewireResult struct {
 
 func (r removeNodeResult) WriteText(p text.Page) error {
 	for _, id := range r.Nodes {
-		p.Printf("%s removed\n", p.Name(id))
+		if id != r.Kept {
+			p.Printf("%s removed\n", p.Name(id))
+		}
 	}
 	if r.Rewire != nil {
 		for _, edge := range r.Rewire.Add {
@@ -56,8 +64,8 @@ Stop nodes and remove them from the peer lists of the other nodes. Removing the 
 
 Each NODE may also be a list or a range, such as 3,5 or 9..12. If one of the nodes does not exist, none is removed.
 
-Before it exits, a node hands its messages and shared state over to its peers. The command warns if no peer takes
-them within two seconds, or if the removal splits the network.
+Before it exits, a node hands its messages and shared state over to its peers, for as long as that makes
+progress. The command warns if no peer takes them, or if the removal splits the network.
 
 With --rewire, the nodes that lost a peer are linked to each other where possible, so that the network stays
 connected.
@@ -67,9 +75,7 @@ locate. If a node has missed the removal and still lists these tokens, run the c
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 3 5 9..12\n  gossip remove-node 9 --rewire",
-		Args: func(cmd *cobra.Command, args []string) error {
-			return wants("a node ID")(cmd, args[:min(len(args), 1)]) // any number of further nodes may follow
-		},
+		Args:    wantsNodes,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runRemoveNode(cmd.Context(), c, args, opts)
 		},
@@ -97,6 +103,7 @@ func runRemoveNode(ctx context.Context, c *cli, args []string, opts cluster.Remo
 	}
 
 	printErr := c.print(newRemoveNodeResult(report, opts), before)
+	c.noteRemovedData(report, network, before)
 	c.noteRemoval(report)
 	return cmp.Or(removeErr, printErr)
 }
@@ -109,7 +116,11 @@ func newRemoveNodeResult(report cluster.Removals, opts cluster.RemoveOptions) re
 		NotInformed:  text.OrEmpty(report.NotInformed),
 		Components:   text.OrEmpty(report.Components),
 		Stopped:      report.Stopped,
-		MessagesLost: len(report.WithLostMessages) > 0,
+		MessagesLost: len(report.Losses) > 0,
+		Kept:         report.Kept,
+	}
+	for _, loss := range report.Losses {
+		r.Unconfirmed += loss.Unconfirmed
 	}
 
 	if opts.Rewire {
@@ -122,6 +133,25 @@ func newRemoveNodeResult(report cluster.Removals, opts cluster.RemoveOptions) re
 		}
 	}
 	return r
+}
+
+// noteRemovedData says what has become of the data that removed nodes did not hand over. before is the record that still
+// has these nodes.
+func (c *cli) noteRemovedData(report cluster.Removals, network *cluster.Network, before record.Network) {
+	for _, id := range slices.Sorted(maps.Keys(report.Losses)) {
+		journal := ""
+		if host := before.HostName(id); before.Durable && host != "" {
+			journal = "its journal on host " + host
+		} else if before.Durable {
+			journal = network.JournalPath(id)
+		}
+		c.noteNotHandedOver(id, report.Losses[id].Unconfirmed, journal)
+	}
+
+	if report.Kept != 0 {
+		c.noteUnlessJSON("note: node %d was the last live node, so it stays in the stopped network, with its data; "+
+			"gossip start-network --resume -N %s brings it back", report.Kept, before.Network)
+	}
 }
 
 // noteRemoval reports the side effects of a removal.
@@ -142,8 +172,5 @@ func (c *cli) noteRemoval(report cluster.Removals) {
 		c.noteUnlessJSON("note: %s gained an extra peer to keep the network connected", text.Nodes(raised))
 	}
 
-	for _, id := range report.WithLostMessages {
-		c.noteMessagesLost(id)
-	}
 	c.noteSplit(report.Components, report.Split)
 }

@@ -1,61 +1,121 @@
 package cli
 
 import (
+	"cmp"
+	"context"
+	"slices"
+
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/record"
 )
 
-type restartNodeResult struct{ cluster.RestartReport }
+// restartNodeResult has the fields of the first restart, except that the losses are those of all restarts.
+type restartNodeResult struct {
+	cluster.RestartReport
+	Restarts []cluster.RestartReport `json:"restarts"` // all restarts, in their order
+}
 
-func (r restartNodeResult) WriteText(p text.Page) error {
-	printPeers(p, p.FullName(r.Node)+" restarted with", r.Peers)
-	return nil
+func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
+	r := restartNodeResult{RestartReport: reports[0], Restarts: reports}
+	for _, later := range reports[1:] {
+		r.MessagesLost = r.MessagesLost || later.MessagesLost
+		r.Unconfirmed += later.Unconfirmed
+	}
+	return r
 }
 
 func newRestartNodeCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
-		Use:        "restart-node NODE",
-		Short:      "Restart a node in a new process",
+		Use:        "restart-node NODE...",
+		Short:      "Restart nodes in new processes, one after the other",
 		SuggestFor: []string{"kill"},
 		Long: `
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The new
 process fetches the messages from its peers if the protocol guarantees delivery, and from disk if the network
-is durable. The command returns when the node's links are up; it does not wait for peers that do not respond.
+is durable. The command returns when the node has its links and its data; it does not wait for peers that do not
+respond.
 
-A running node first hands its messages and shared state over to its peers, and the command warns if no peer takes
-them within two seconds. A node that does not respond is killed, and a dead node is simply started again. If
+Several nodes are restarted one after the other. Each NODE may also be a list or a range, such as 3,5 or 9..12.
+
+A running node first hands its messages and shared state over to its peers, for as long as that makes progress. The
+command warns if no peer takes them. A node that does not respond is killed, and a dead node is simply started again. If
 the new process fails to start, nothing is changed. A node that has tokens on a ring keeps them.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
-		Example: "  gossip restart-node 12",
-		Args:    wants("a node ID"),
+		Example: "  gossip restart-node 12\n  gossip restart-node 1..16",
+		Args:    wantsNodes,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			id, network, err := c.openNode(args[0])
-			if err != nil {
-				return err
-			}
-			r, err := network.RestartNode(cmd.Context(), id)
-			if err != nil {
-				return err
-			}
-
-			printErr := c.print(restartNodeResult{r}, network.Record())
-			switch {
-			case len(r.Unreachable) > 0:
-				c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
-					text.NodesAre(r.Unreachable))
-			case len(r.Peers) == 0 && len(network.Record().Nodes) > 1:
-				c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
-					"link it with gossip connect %[2]d NODE", text.NodePrefix, id)
-			}
-			c.noteDamage(id, r.Damage)
-			if r.MessagesLost {
-				c.noteMessagesLost(id)
-			}
-			return printErr
+			return runRestartNode(cmd.Context(), c, args)
 		},
-		ValidArgsFunction: completeByPosition(c.completeNodes),
+		ValidArgsFunction: c.completeNodes,
+	}
+}
+
+func runRestartNode(ctx context.Context, c *cli, args []string) error {
+	ids, err := c.parseNodes(args)
+	if err != nil {
+		return err
+	}
+	network, err := c.open(ids...)
+	if err != nil {
+		return err
+	}
+
+	c.process.OnClosedPipe(nodecmd.PipeWaits) // restart all nodes even if nobody reads the output
+	reports, restartErr := restartInTurn(ctx, c, network, ids)
+	if len(reports) == 0 || !c.wantsJSON() {
+		return restartErr
+	}
+	printErr := c.printJSON(newRestartNodeResult(reports))
+	return cmp.Or(restartErr, printErr)
+}
+
+// restartInTurn restarts each of the nodes once, in the given order. It stops at the first error.
+func restartInTurn(ctx context.Context, c *cli, network *cluster.Network, ids []int) (
+	reports []cluster.RestartReport, _ error) {
+	for i, id := range ids {
+		if slices.Contains(ids[:i], id) {
+			continue
+		}
+
+		report, err := network.RestartNode(ctx, id)
+		if err != nil && i > 0 {
+			left := slices.Compact(slices.Sorted(slices.Values(ids[i:])))
+			err = problem.Wrap(err, "restart %s", text.Nodes(left))
+		}
+		if err != nil {
+			return reports, err
+		}
+
+		reports = append(reports, report)
+		c.announceRestart(report, network.Record())
+	}
+	return reports, nil
+}
+
+// announceRestart prints the line and the notes of one restart.
+func (c *cli) announceRestart(r cluster.RestartReport, rec record.Network) {
+	if !c.wantsJSON() {
+		p := c.page(rec)
+		printPeers(p, p.FullName(r.Node)+" restarted with", r.Peers)
+		_ = c.out.Flush() // the flush at the end of the command reports an error
+	}
+
+	switch {
+	case len(r.Unreachable) > 0:
+		c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
+			text.NodesAre(r.Unreachable))
+	case len(r.Peers) == 0 && len(rec.Nodes) > 1:
+		c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
+			"link it with gossip connect %[2]d NODE", text.NodePrefix, r.Node)
+	}
+	c.noteDamage(r.Node, r.Damage)
+	if r.MessagesLost {
+		c.noteNotHandedOver(r.Node, r.Unconfirmed, "")
 	}
 }

@@ -174,8 +174,10 @@ func (in *Handover) survive(readErr error) error {
 		return nil
 	}
 
+	// The old process ends by itself when its handover stalls. The limit is only for a process that hangs.
+	const longestHandover = 10 * time.Minute
 	old := statedir.ProcessOf(in.info.Before)
-	return old.End(context.Background(), proc.EndOptions{})
+	return old.End(context.Background(), proc.EndOptions{Grace: longestHandover})
 }
 
 func (in *Handover) dir() statedir.NetworkDir {

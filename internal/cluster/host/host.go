@@ -28,10 +28,11 @@ type Host interface {
 	// Usage returns the resources that the live processes use, by node ID. withMemory makes the call slower.
 	Usage(nodes []record.Node, withMemory bool) map[int]Usage
 
-	// Signal sends a signal, and waits for its effect. It skips dead nodes.
+	// Signal sends a signal, and waits for its effect. It skips dead nodes. In place of SIGTERM, a node gets the
+	// equivalent request if it replies, so that its handover can take as long as it needs.
 	Signal(nodes []record.Node, sig unix.Signal) error
-	// End ends a node. The node first hands its accepted messages to a peer. messagesLost is true if no peer took them.
-	End(ctx context.Context, node record.Node) (messagesLost bool, _ error)
+	// End ends a node. The node first hands its accepted messages to a peer.
+	End(ctx context.Context, node record.Node, progress Progress) (Loss, error)
 
 	// SyncJournal flushes the journal of a node to the disk.
 	SyncJournal(id int)
@@ -50,16 +51,25 @@ type Launch interface {
 	// handover.Handover.AwaitOthers.
 	OpenGate(ctx context.Context) error
 	// Commit tells the host to keep the new processes. It is called just before next is written to the state file.
-	// Until the commit, the new nodes end when the calling process ends.
-	Commit(ctx context.Context, next *record.Network) error
+	// Until the commit, the new nodes end when the calling process ends. progress is for the replaced processes.
+	Commit(ctx context.Context, next *record.Network, progress Progress) error
 	// EndReplaced ends the processes that the new ones replace. A slice ends them at the commit already, so its client
 	// only returns the result here.
-	EndReplaced(ctx context.Context) (messagesLost bool, _ error)
+	EndReplaced(ctx context.Context) (Loss, error)
 	// Close ends the launch. If the launch has failed and its processes are not in the state file, Close kills them.
 	Close(hasFailed bool) error
 }
 
+// Progress is called during a handover, with the number of messages that the node has sent so far. It may be nil.
+type Progress func(sent int)
+
 // Commands and slices exchange the following types as JSON, so their fields must not be renamed.
+
+// Loss says what an ending node could not hand over. It is zero if peers have taken everything.
+type Loss struct {
+	MessagesLost bool `json:",omitempty"` // some messages or the shared state are not known to be at a peer
+	Unconfirmed  int  `json:",omitempty"` // the number of these messages; 0 if the node has not said it
+}
 
 // Bound is the result of Host.Bind.
 type Bound struct {

@@ -23,6 +23,7 @@ type localLaunch struct {
 	before   []record.Node   // the nodes to start, with their old processes if they had any
 	ports    ports           // ports[i] is the bound port of before[i]
 	replaced []replacedNode  // the old processes that still run
+	progress Progress        // shows the handover of the old processes
 
 	command     []string  // the program that runs a node, see nodeCommand
 	ownLifeline *Lifeline // the lifeline of this launch; nil if host.Lifeline is used instead
@@ -203,21 +204,23 @@ func (l *localLaunch) openNullAndPipes() (err error) {
 
 func (l *localLaunch) OpenGate(context.Context) error { return l.gate.Close() }
 
-// Commit has nothing to do: if this process dies, the nodes read the state file to find out whether they should stay.
-func (l *localLaunch) Commit(context.Context, *record.Network) error { return nil }
+// Commit tells the nodes nothing: if this process dies, they read the state file to find out whether they should stay.
+func (l *localLaunch) Commit(_ context.Context, _ *record.Network, progress Progress) error {
+	l.progress = progress
+	return nil
+}
 
-func (l *localLaunch) EndReplaced(ctx context.Context) (messagesLost bool, _ error) {
+func (l *localLaunch) EndReplaced(ctx context.Context) (all Loss, _ error) {
 	request := wire.StopRequest{StartID: l.next.StartID, Restarts: true}
 	for _, old := range l.replaced {
-		lost, err := endProcess(ctx, old.Node, old.client, request)
-		if lost {
-			messagesLost = true
-		}
+		loss, err := endProcess(ctx, old.Node, old.client, request, l.progress)
+		all.MessagesLost = all.MessagesLost || loss.MessagesLost
+		all.Unconfirmed += loss.Unconfirmed
 		if err != nil {
-			return messagesLost, err
+			return all, err
 		}
 	}
-	return messagesLost, nil
+	return all, nil
 }
 
 func (l *localLaunch) Close(hasFailed bool) (err error) {

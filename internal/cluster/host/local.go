@@ -57,8 +57,12 @@ func (l Local) Usage(nodes []record.Node, withMemory bool) map[int]Usage {
 }
 
 // Signal implements Host.
-func (Local) Signal(nodes []record.Node, sig unix.Signal) error {
+func (l Local) Signal(nodes []record.Node, sig unix.Signal) error {
 	errs := parallel.Each(nodes, func(node record.Node) error {
+		if sig == unix.SIGTERM {
+			_, err := l.end(context.Background(), node, wire.StopRequest{Restarts: true}, nil)
+			return err
+		}
 		return statedir.ProcessOf(node).SignalAndWait(sig)
 	})
 	return cmp.Or(errs...)
@@ -76,46 +80,63 @@ func (l Local) RemoveFiles(id int) {
 }
 
 // End implements Host.
-func (l Local) End(ctx context.Context, node record.Node) (messagesLost bool, _ error) {
-	return l.end(ctx, node, false)
+func (l Local) End(ctx context.Context, node record.Node, progress Progress) (Loss, error) {
+	return l.end(ctx, node, wire.StopRequest{}, progress)
 }
 
 // EndAll ends nodes in parallel. If they are the whole network, they do not hand their messages to peers.
 func (l Local) EndAll(ctx context.Context, nodes []record.Node, isWholeNetwork bool) error {
 	errs := parallel.Each(nodes, func(node record.Node) error {
-		_, err := l.end(ctx, node, isWholeNetwork)
+		_, err := l.end(ctx, node, wire.StopRequest{WholeNetwork: isWholeNetwork}, nil)
 		return err
 	})
 	return errors.Join(errs...)
 }
 
-func (l Local) end(ctx context.Context, node record.Node, isWholeNetwork bool) (messagesLost bool, _ error) {
+func (l Local) end(ctx context.Context, node record.Node, request wire.StopRequest, progress Progress) (Loss, error) {
 	c, err := Dial(ctx, l, l.Record, l.Key, node) // if this fails, c is nil, and endProcess uses only signals
 	if err == nil {
 		defer c.Close()
 	}
-	return endProcess(ctx, node, c, wire.StopRequest{StartID: l.Record.StartID, WholeNetwork: isWholeNetwork})
+
+	request.StartID = l.Record.StartID
+	return endProcess(ctx, node, c, request, progress)
 }
 
-// drainGrace is how long a node may take to hand its messages to a peer and to exit. The node itself gives up after
-// two seconds.
-const drainGrace = 4 * time.Second
-
 // endProcess ends the process of a node and waits until it has ended. If c is not nil, endProcess first sends the stop
-// request over c, before any signal. messagesLost is true if the node replies that it could not hand its messages on.
-func endProcess(ctx context.Context, node record.Node, c *client.Client, request wire.StopRequest) (
-	messagesLost bool, err error) {
+// request over c, before any signal.
+func endProcess(ctx context.Context, node record.Node, c *client.Client, request wire.StopRequest, progress Progress) (
+	loss Loss, err error) {
 	var o proc.EndOptions
 	if c != nil {
 		o.HasIdentifiedItself = c.Identity().PID == node.PID
-		o.Grace = drainGrace
 		o.Request = func(ctx context.Context) bool {
-			reply, err := c.Stop(ctx, request)
-			messagesLost = err == nil && !reply.HandedOn
+			reply, err := requestStop(ctx, c, request, progress)
+			loss = Loss{MessagesLost: !reply.HandedOn, Unconfirmed: reply.Unconfirmed}
 			return err == nil
 		}
 	}
 
 	err = statedir.ProcessOf(node).End(ctx, o)
-	return messagesLost, err
+	return loss, err
+}
+
+// requestStop asks a node to stop, and waits for as long as the node reports that it is at work. The node itself gives
+// up when it makes no progress.
+func requestStop(ctx context.Context, c *client.Client, request wire.StopRequest, progress Progress) (
+	wire.StopReply, error) {
+	const oldHandover = 2 * time.Second // a node of an earlier release is silent for its whole handover
+	maxSilence := oldHandover + statedir.StallTimeout()
+
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	silence := time.AfterFunc(maxSilence, cancel)
+	defer silence.Stop()
+
+	return c.StopWithProgress(ctx, request, func(sent int) {
+		silence.Reset(maxSilence)
+		if progress != nil {
+			progress(sent)
+		}
+	})
 }

@@ -162,17 +162,17 @@ func (c *Client) queryIfReachable(ctx context.Context, q request, partial func(r
 }
 
 // callIfReachable is like call, but fails at once if the host is known to be unreachable.
-func (c *Client) callIfReachable(ctx context.Context, q request) (reply, error) {
+func (c *Client) callIfReachable(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	if _, err := c.processes(); err != nil {
 		return reply{}, err
 	}
-	return c.call(ctx, q, nil)
+	return c.call(ctx, q, partial)
 }
 
 // change makes a request that ends or signals processes. It succeeds if the slice has ended, because its processes
 // have ended with it.
-func (c *Client) change(ctx context.Context, q request) (reply, error) {
-	reply, err := c.callIfReachable(ctx, q)
+func (c *Client) change(ctx context.Context, q request, partial func(reply)) (reply, error) {
+	reply, err := c.callIfReachable(ctx, q, partial)
 	if HasEnded(err) {
 		err = nil
 	}
@@ -201,35 +201,35 @@ func (c *Client) Usage(nodes []record.Node, withMemory bool) map[int]host.Usage 
 // Signal implements host.Host.
 func (c *Client) Signal(nodes []record.Node, sig unix.Signal) error {
 	q := request{Verb: verbSignal, IDs: record.IDsOf(nodes), Signal: unix.SignalName(sig)}
-	_, err := c.change(context.Background(), q)
+	_, err := c.change(context.Background(), q, nil)
 	return err
 }
 
 // End implements host.Host.
-func (c *Client) End(ctx context.Context, node record.Node) (bool, error) {
-	reply, err := c.change(ctx, request{Verb: verbEnd, IDs: []int{node.ID}})
-	return reply.MessagesLost, err
+func (c *Client) End(ctx context.Context, node record.Node, progress host.Progress) (host.Loss, error) {
+	reply, err := c.change(ctx, request{Verb: verbEnd, IDs: []int{node.ID}}, handoverReplies(progress))
+	return reply.Loss, err
 }
 
 // KeepOnly ends the processes of all nodes of the host that are not in ids.
 func (c *Client) KeepOnly(ctx context.Context, ids []int) error {
-	_, err := c.change(ctx, request{Verb: verbKeepOnly, IDs: ids})
+	_, err := c.change(ctx, request{Verb: verbKeepOnly, IDs: ids}, nil)
 	return err
 }
 
 // SyncJournal implements host.Host.
 func (c *Client) SyncJournal(id int) {
-	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}})
+	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}}, nil)
 }
 
 // RemoveFiles implements host.Host.
 func (c *Client) RemoveFiles(id int) {
-	_, _ = c.change(context.Background(), request{Verb: verbRemove, IDs: []int{id}})
+	_, _ = c.change(context.Background(), request{Verb: verbRemove, IDs: []int{id}}, nil)
 }
 
 // RemoveJournals deletes the journals of the network whose record.Network.CreatedNS is createdNS.
 func (c *Client) RemoveJournals(createdNS int64) error {
-	_, err := c.change(context.Background(), request{Verb: verbRemoveJournals, CreatedNS: createdNS})
+	_, err := c.change(context.Background(), request{Verb: verbRemoveJournals, CreatedNS: createdNS}, nil)
 	return err
 }
 

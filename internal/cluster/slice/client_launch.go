@@ -23,9 +23,9 @@ func (c *Client) Bind(ctx context.Context, next *record.Network, ids []int) (hos
 // A clientLaunch is a host.Launch on another host. It lasts as long as its connection: if the connection ends before
 // the commit, the slice kills the new nodes.
 type clientLaunch struct {
-	client       *Client
-	conn         *clientConn
-	messagesLost bool // the result of EndReplaced, which the slice sends at the commit
+	client *Client
+	conn   *clientConn
+	loss   host.Loss // the result of EndReplaced, which the slice sends at the commit
 }
 
 func (l *clientLaunch) Spawn(ctx context.Context, next *record.Network, o host.SpawnOptions,
@@ -43,14 +43,14 @@ func (l *clientLaunch) OpenGate(ctx context.Context) error {
 
 // Commit makes the slice record the new processes, and end the processes that they replace. Unlike local nodes, a slice
 // cannot read the command's state file to find out later whether the launch has succeeded.
-func (l *clientLaunch) Commit(ctx context.Context, next *record.Network) error {
-	reply, err := l.conn.call(ctx, request{Verb: verbCommit, Record: next}, nil)
-	l.messagesLost = reply.MessagesLost
+func (l *clientLaunch) Commit(ctx context.Context, next *record.Network, progress host.Progress) error {
+	reply, err := l.conn.call(ctx, request{Verb: verbCommit, Record: next}, handoverReplies(progress))
+	l.loss = reply.Loss
 	l.client.DiscardStatus()
 	return err
 }
 
-func (l *clientLaunch) EndReplaced(context.Context) (bool, error) { return l.messagesLost, nil }
+func (l *clientLaunch) EndReplaced(context.Context) (host.Loss, error) { return l.loss, nil }
 
 func (l *clientLaunch) Close(hasFailed bool) error {
 	if hasFailed { // wait until the slice has killed the new nodes, unless the connection is broken

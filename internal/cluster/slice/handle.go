@@ -41,7 +41,8 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 		err = local.Signal(named, unix.SignalNum(q.Signal))
 	case verbEnd:
 		if len(named) > 0 {
-			r.MessagesLost, err = local.End(ctx, named[0])
+			// The handover goes on if the command is killed.
+			r.Loss, err = local.End(context.WithoutCancel(ctx), named[0], c.sendProgress)
 		}
 	case verbKeepOnly:
 		unwanted := slices.DeleteFunc(nodes, isNamed)
@@ -79,6 +80,9 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 	}
 	return r, err
 }
+
+// sendProgress is the host.Progress of a request.
+func (c *serverConn) sendProgress(sent int) { _ = c.send(reply{HandedOver: sent}) }
 
 // checkServes fails with NotRunning if the caller expects a different slice at this address. startID identifies the
 // start of the network that this slice serves.

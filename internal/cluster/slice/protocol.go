@@ -60,15 +60,26 @@ type reply struct {
 	Done  bool           `json:",omitempty"`
 	Error *problem.Error `json:",omitempty"`
 
-	Processes    map[int]proc.Status    `json:",omitempty"`
-	Usage        map[int]host.Usage     `json:",omitempty"`
-	Bound        host.Bound             `json:",omitzero"`
-	Ready        int                    `json:",omitempty"` // the number of new nodes that are ready so far
-	Nodes        []record.Node          `json:",omitempty"`
-	MessagesLost bool                   `json:",omitempty"`
-	Log          *host.LogCopy          `json:",omitempty"`
-	NowNS        int64                  `json:",omitempty"`
-	Offsets      map[string]ClockOffset `json:",omitempty"` // the clock offsets, by slice address
+	Processes  map[int]proc.Status    `json:",omitempty"`
+	Usage      map[int]host.Usage     `json:",omitempty"`
+	Bound      host.Bound             `json:",omitzero"`
+	Ready      int                    `json:",omitempty"` // the number of new nodes that are ready so far
+	Nodes      []record.Node          `json:",omitempty"`
+	HandedOver int                    `json:",omitempty"` // the argument of a host.Progress
+	Log        *host.LogCopy          `json:",omitempty"`
+	NowNS      int64                  `json:",omitempty"`
+	Offsets    map[string]ClockOffset `json:",omitempty"` // the clock offsets, by slice address
+
+	host.Loss
+}
+
+// handoverReplies returns a function that passes the partial replies of a handover to progress, which may be nil.
+func handoverReplies(progress host.Progress) func(reply) {
+	return func(partial reply) {
+		if progress != nil && partial.HandedOver > 0 {
+			progress(partial.HandedOver)
+		}
+	}
 }
 
 // The verbs of requests. Most correspond to methods of host.Host and host.Launch.

@@ -91,7 +91,7 @@ func (c *serverConn) handleLaunch(ctx context.Context, q request) (r reply, err 
 		return r, err
 	case q.Verb == verbCommit && q.Record != nil:
 		next := c.localize(q.Record)
-		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), next)
+		r.Loss, err = c.commit(context.WithoutCancel(ctx), next)
 		return r, err
 	}
 	return r, errors.New("the request is not a valid step of a launch")
@@ -104,15 +104,19 @@ func (s *server) setPending(nodes []record.Node) {
 }
 
 // commit records the new processes, and ends those that they replace.
-func (c *serverConn) commit(ctx context.Context, next *record.Network) (messagesLost bool, err error) {
+func (c *serverConn) commit(ctx context.Context, next *record.Network) (loss host.Loss, err error) {
 	next.SetProcesses(c.pending)
-	if err := c.dir.Write(next); err != nil {
+	err = c.launch.Commit(ctx, next, c.sendProgress)
+	if err == nil {
+		err = c.dir.Write(next)
+	}
+	if err != nil {
 		c.closeLaunch(true)
-		return false, err
+		return loss, err
 	}
 	defer c.closeLaunch(false)
 
-	messagesLost, err = c.launch.EndReplaced(ctx)
+	loss, err = c.launch.EndReplaced(ctx)
 
 	c.mu.Lock()
 	c.record = *next
@@ -124,7 +128,7 @@ func (c *serverConn) commit(ctx context.Context, next *record.Network) (messages
 	// Scripts may read this line, so its ranges keep the form 1-4.
 	ranges := text.Ranges(record.IDsOf(c.pending))
 	c.log.Info("nodes started", "nodes", strings.ReplaceAll(ranges, "..", "-"))
-	return messagesLost, err
+	return loss, err
 }
 
 // closeLaunch ends the launch, if there is one. If it has failed, its processes are killed.

@@ -28,7 +28,7 @@ func (s *sessions) addTaker(n *Node, peer party) {
 
 	*s.takers = slices.DeleteFunc(*s.takers, func(p party) bool { return p.id == peer.id })
 	*s.takers = append(*s.takers, peer)
-	s.handedOn = !n.store.hasTopics() || n.store.isTakenBy(*s.takers)
+	s.handedOn = !n.store.hasTopics() || n.store.countNotTakenBy(*s.takers) == 0
 }
 
 // leaving reports whether a Leave is still in progress. This is so in two cases:

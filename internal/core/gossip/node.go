@@ -3,6 +3,7 @@ package gossip
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"gossip/internal/base/private"
 	"gossip/internal/core/dataset"
@@ -152,6 +153,28 @@ func (n *Node) leaveRequested() bool { return n.extras != nil && n.extras.sessio
 func (n *Node) HandedOn() bool {
 	messagesHandedOn := n.store.Len() == 0 || (n.extras != nil && n.extras.sessions.handedOn)
 	return messagesHandedOn && n.stateHandedOn()
+}
+
+// CountNotHandedOn returns the number of messages for which HandedOn has not found a peer.
+func (n *Node) CountNotHandedOn() int {
+	switch {
+	case n.extras == nil || n.extras.sessions.takers == nil:
+		return n.store.Len()
+	case n.extras.sessions.handedOn:
+		return 0
+	}
+	return n.store.countNotTakenBy(*n.extras.sessions.takers)
+}
+
+// IsCatchingUp reports whether the node is fetching missed messages or the shared state from a peer, or plans to.
+func (n *Node) IsCatchingUp() bool {
+	if n.extras == nil {
+		return false
+	}
+
+	s := &n.extras.sessions
+	isCatchUp := func(a session) bool { return a.isCatchUp }
+	return len(s.pullQueue) > 0 || slices.ContainsFunc(s.active, isCatchUp) || n.PulledBytes() > 0
 }
 
 // Active reports whether the node will still send something that may be new to another node, even if nothing

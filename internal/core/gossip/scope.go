@@ -170,12 +170,12 @@ func (s *Store) newView(sc scope) *view {
 	return v
 }
 
-// isTakenBy reports whether each stored message is taken by at least one of the given parties.
-func (s *Store) isTakenBy(takers []party) bool {
+// countNotTakenBy counts the stored messages that none of the given parties takes.
+func (s *Store) countNotTakenBy(takers []party) (count int) {
 	for _, r := range s.From(0) {
 		if !slices.ContainsFunc(takers, func(p party) bool { return p.takes(r.Message) }) {
-			return false
+			count++
 		}
 	}
-	return true
+	return count
 }

@@ -45,6 +45,10 @@ type Status struct {
 	Timers int `json:"timers"`
 	// Spreading says that the node still offers a message to peers. It is set only for a best-effort protocol.
 	Spreading bool `json:"spreading,omitempty"`
+	// CatchingUp says that the node is fetching the messages or the shared state that it may have missed.
+	CatchingUp bool `json:"catching_up,omitempty"`
+	// FetchedBytes is the size of the shared state that has arrived in parts, and is not yet in StateBytes.
+	FetchedBytes int64 `json:"fetched_bytes,omitempty"`
 	// Grafting says that the protocol has yet to adapt to a new link or subscription; see gossip.Node.IsGrafting.
 	Grafting bool `json:"grafting,omitempty"`
 

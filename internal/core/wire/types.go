@@ -307,8 +307,15 @@ type WatchReply struct {
 // StopRequest is the payload of /STOP.
 type StopRequest struct {
 	StartID      string `json:"run"`
-	WholeNetwork bool   `json:"whole,omitempty"`   // all nodes stop, so messages need not be handed on
-	Restarts     bool   `json:"restart,omitempty"` // the node will start again, so it keeps its tokens
+	WholeNetwork bool   `json:"whole,omitempty"`    // all nodes stop, so messages need not be handed on
+	Restarts     bool   `json:"restart,omitempty"`  // the node will start again, so it keeps its tokens
+	Progress     bool   `json:"progress,omitempty"` // the node sends a StopProgress several times a second
+}
+
+// StopProgress precedes the reply to /STOP while the node hands its data over.
+type StopProgress struct {
+	HandingOver bool `json:"handing_over"` // always true, which tells this line from a StopReply
+	Sent        int  `json:"sent"`         // the number of messages that the node has sent to peers that lacked them
 }
 
 // StopReply is the reply to /STOP.
@@ -319,4 +326,6 @@ type StopReply struct {
 	// HandedOn reports whether each of the node's messages is also at a peer. It is also true if the node had no
 	// messages, or if the whole network stops. If it is false, the messages that only this node had are lost.
 	HandedOn bool `json:"handed_on"`
+	// Unconfirmed is the number of messages that are not known to be at a peer.
+	Unconfirmed int `json:"unconfirmed,omitempty"`
 }

@@ -206,6 +206,30 @@ func (c *Client) Stop(ctx context.Context, stop wire.StopRequest) (wire.StopRepl
 	return reply, err
 }
 
+// StopWithProgress is like Stop, but calls progress several times a second with wire.StopProgress.Sent. A node of an
+// earlier release reports no progress.
+func (c *Client) StopWithProgress(ctx context.Context, stop wire.StopRequest, progress func(sent int)) (
+	reply wire.StopReply, _ error) {
+	stop.Progress = true
+	err := c.exchange(ctx, wire.AppendRequest(nil, wire.VerbStop, stop), func() error {
+		for {
+			var line struct {
+				wire.StopProgress
+				wire.StopReply
+			}
+			if err := c.readReply(&line); err != nil {
+				return err
+			}
+			if !line.HandingOver {
+				reply = line.StopReply
+				return nil
+			}
+			progress(line.Sent)
+		}
+	})
+	return reply, err
+}
+
 // call sends a request with a JSON payload, and decodes the reply.
 func (c *Client) call(ctx context.Context, verb string, payload, reply any) error {
 	return c.send(ctx, wire.AppendRequest(nil, verb, payload), reply)

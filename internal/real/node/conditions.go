@@ -106,11 +106,14 @@ func (p *peer) hasConditions() bool {
 
 // drawFate draws how many times a packet on a link arrives, and how long TCP delays it. There are three cases:
 //
-//   - A packet of the protocol is lost at the loss rate of the link.
+//   - A packet of the protocol is lost at the loss rate of the link. A stopping node loses it only in a cut, because it
+//     would not notice that a message of its handover is missing.
 //   - A packet that the membership meant as a datagram is lost as often as a real datagram.
 //   - Any other packet of the membership is modeled as TCP, whose retransmissions turn losses into a delay.
 func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay time.Duration) {
 	switch {
+	case !packet.Kind.OfMembership() && d.draining && p.Loss < 1:
+		return 1, 0
 	case !packet.Kind.OfMembership():
 		return p.drawCopies(p.Loss), 0
 	case packet.Datagram():

@@ -219,9 +219,9 @@ func TestANodeThatStopsHandsOnWhatItHeld(t *testing.T) {
 		}
 	})
 	nw.nodes[1].accept(t, 10, "x")
-	unsent, handedOn := nw.nodes[1].node.drain(departure{})
-	assert.Zero(t, unsent)
-	assert.True(t, handedOn, "its peer has all messages")
+	stopped := nw.nodes[1].node.drain(departure{})
+	assert.Zero(t, stopped.Unsent)
+	assert.True(t, stopped.HandedOn, "its peer has all messages")
 }
 
 // A peer that is removed still gets what was held. If it is separated, that is lost.

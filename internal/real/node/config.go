@@ -104,7 +104,7 @@ type Config struct {
 	// StallTime is how long clients wait for a link that makes no progress. The default is far above a round
 	// trip to a busy node, and still short for a client.
 	StallTime time.Duration
-	// StopTimeout is how long a stopping node waits for its peers to read its remaining packets. The node then
+	// StopTimeout is how long a stopping node waits for its peers without making progress. The node then
 	// waits up to the same time for its clients to read their replies.
 	StopTimeout time.Duration
 	// RedialMin and RedialMax bound the pause between attempts to reach a peer. The pause doubles after each failed

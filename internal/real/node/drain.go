@@ -2,8 +2,10 @@ package node
 
 import (
 	"context"
+	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
 )
 
 // departure says why a node ends.
@@ -13,17 +15,18 @@ type departure struct {
 	// mayReturn says that the node restarts or got a signal. It must then not announce a permanent leave, because that
 	// would release its tokens on the hash ring.
 	mayReturn bool
+	// report, unless nil, is called every reportInterval with the number of messages that were sent to peers so far.
+	report func(sent int)
 }
 
-// drain makes the node refuse new messages, and hands its messages on to its peers, for at most StopTimeout. It returns
-// the number of bytes left in the outboxes, and whether each message is now held by a peer. If the whole network
-// stops, the node only empties its outboxes.
-func (n *Node) drain(why departure) (unsent int, handedOn bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), n.cfg.StopTimeout)
-	defer cancel()
+// reportInterval is how often a stopping node checks and reports its progress.
+const reportInterval = 250 * time.Millisecond
 
+// drain makes the node refuse new messages, and hands its messages on to its peers, for as long as that makes progress.
+// If the whole network stops, the node only empties its outboxes.
+func (n *Node) drain(why departure) wire.StopReply {
 	n.do(func(d *driver) { d.leave(why.wholeNetwork) })
-	n.await(ctx, func(d *driver) bool { return !d.core.Leaving() })
+	n.awaitWhileProgressing(why, func(d *driver) bool { return !d.core.Leaving() })
 
 	n.do(func(d *driver) {
 		switch {
@@ -35,16 +38,47 @@ func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 		}
 	})
 
-	n.await(ctx, func(d *driver) bool { return d.unsentBytes() == 0 })
+	n.awaitWhileProgressing(why, func(d *driver) bool { return d.unsentBytes() == 0 })
+
+	result := wire.StopReply{Node: n.cfg.ID}
 	n.do(func(d *driver) {
-		unsent = d.unsentBytes()
-		handedOn = why.wholeNetwork || d.core.HandedOn()
+		result.Unsent = d.unsentBytes()
+		result.HandedOn = why.wholeNetwork || d.core.HandedOn()
+		if !result.HandedOn {
+			result.Unconfirmed = d.core.CountNotHandedOn()
+		}
 	})
-	if unsent > 0 || !handedOn {
+	if result.Unsent > 0 || !result.HandedOn {
 		n.cfg.Log.Warn("stopping with messages that peers did not take",
-			"bytes", unsent, "handed_on", handedOn)
+			"bytes", result.Unsent, "handed_on", result.HandedOn, "messages", result.Unconfirmed)
 	}
-	return unsent, handedOn
+	return result
+}
+
+// awaitWhileProgressing waits until a condition holds, or until the handover has stalled.
+func (n *Node) awaitWhileProgressing(why departure, until func(*driver) bool) {
+	for isFirst := true; n.ctx.Err() == nil; isFirst = false {
+		var left time.Duration
+		var sent int
+		n.do(func(d *driver) {
+			left = d.handover.progressAt + d.patience() - d.clock.now
+			sent = len(d.handover.sends)
+		})
+		if left <= 0 {
+			return
+		}
+		if why.report != nil && !isFirst {
+			why.report(sent)
+		}
+
+		ctx, cancel := context.WithTimeout(context.Background(), min(left, reportInterval))
+		isOver := n.await(ctx, until)
+		cancel()
+		if isOver {
+			n.do(func(d *driver) { d.handover.progressAt = d.clock.now })
+			return
+		}
+	}
 }
 
 // unsentBytes returns the number of bytes in the outboxes of all links.
@@ -62,6 +96,9 @@ func (d *driver) unsentBytes() int {
 // link was down, when the protocol sent them. If the whole network stops, leave only ends the delays of packets.
 func (d *driver) leave(wholeNetwork bool) {
 	wasDraining := d.draining
+	if !wasDraining {
+		d.beginHandover()
+	}
 	d.processAll()
 	d.draining = true
 	for _, p := range d.peers {

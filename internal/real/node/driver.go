@@ -73,6 +73,7 @@ type driver struct {
 
 	started  bool // the core has received its Start event
 	draining bool // the node is stopping, and accepts no new messages or writes
+	handover handover
 
 	// These buffers are reused for each event, to save allocations.
 	actions []gossip.Action

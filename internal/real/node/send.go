@@ -59,6 +59,9 @@ func (d *driver) send(a *gossip.Action) {
 	switch {
 	case fits:
 		d.countSent(p.link, &a.Packet)
+		if d.draining {
+			d.noteHandedOver(&a.Packet)
+		}
 	case isResent:
 		p.link.hasSkipped = true
 	default:

@@ -294,8 +294,15 @@ func handleStop(_ context.Context, n *Node, payload []byte, out *bufio.Writer) e
 		return errOtherRun(n.cfg)
 	}
 
-	unsent, handedOn := n.drain(departure{wholeNetwork: stop.WholeNetwork, mayReturn: stop.Restarts})
-	err := reply(out, wire.StopReply{Node: n.cfg.ID, Unsent: unsent, HandedOn: handedOn})
+	why := departure{wholeNetwork: stop.WholeNetwork, mayReturn: stop.Restarts}
+	if stop.Progress {
+		why.report = func(sent int) {
+			_ = reply(out, wire.StopProgress{HandingOver: true, Sent: sent})
+			_ = out.Flush() // the handover goes on without the client
+		}
+	}
+
+	err := reply(out, n.drain(why))
 	_ = out.Flush()
 	n.stopOnce.Do(func() { close(n.stopped) })
 	return err
@@ -317,32 +324,34 @@ func await(ctx context.Context, n *Node, wanted wire.AwaitRequest) (any, error) 
 func (d *driver) status() wire.Status {
 	store := d.core.Store()
 	status := wire.Status{
-		Addr:        d.cfg.Addr,
-		Messages:    store.Len(),
-		Unread:      d.marks.countUnread(store),
-		Topics:      d.core.Topics(),
-		StoredBytes: store.Bytes(),
-		Forgotten:   store.End() - store.Len(),
-		Full:        store.Full(),
-		StateBytes:  d.stateUsage().Total,
-		StateFull:   d.core.StateFull() || d.core.StateOverflows(),
-		Damage:      d.damage,
-		Conduct:     d.core.Conduct(),
-		Peers:       make([]wire.PeerStatus, len(d.peers)),
-		Draining:    d.draining,
-		Dropped:     d.dropped,
-		Uploading:   d.uplink.relays,
-		Pending:     d.protocol.Waits && d.core.Active(),
-		Spreading:   d.protocol.IsBestEffort() && d.core.Active(),
-		Grafting:    d.core.IsGrafting(),
-		Timers:      d.timers.OfProtocol(),
-		Protocol:    d.protocol.Name,
-		Params:      d.params,
-		Signed:      d.cfg.Signer != nil,
-		Compress:    d.cfg.Compress,
-		Traffic:     d.traffic,
-		Counts:      new(d.counts),
-		Metrics:     d.core.Measurements(),
+		Addr:         d.cfg.Addr,
+		Messages:     store.Len(),
+		Unread:       d.marks.countUnread(store),
+		Topics:       d.core.Topics(),
+		StoredBytes:  store.Bytes(),
+		Forgotten:    store.End() - store.Len(),
+		Full:         store.Full(),
+		StateBytes:   d.stateUsage().Total,
+		StateFull:    d.core.StateFull() || d.core.StateOverflows(),
+		Damage:       d.damage,
+		Conduct:      d.core.Conduct(),
+		Peers:        make([]wire.PeerStatus, len(d.peers)),
+		Draining:     d.draining,
+		Dropped:      d.dropped,
+		Uploading:    d.uplink.relays,
+		Pending:      d.protocol.Waits && d.core.Active(),
+		Spreading:    d.protocol.IsBestEffort() && d.core.Active(),
+		Grafting:     d.core.IsGrafting(),
+		CatchingUp:   d.core.IsCatchingUp(),
+		FetchedBytes: d.core.PulledBytes(),
+		Timers:       d.timers.OfProtocol(),
+		Protocol:     d.protocol.Name,
+		Params:       d.params,
+		Signed:       d.cfg.Signer != nil,
+		Compress:     d.cfg.Compress,
+		Traffic:      d.traffic,
+		Counts:       new(d.counts),
+		Metrics:      d.core.Measurements(),
 	}
 
 	for i, p := range d.peers {

@@ -17,20 +17,16 @@ const (
 	// KillWait limits the wait after SIGKILL. Only a process that hangs inside the kernel needs longer than a
 	// moment.
 	KillWait = 5 * time.Second
-	// termGrace is how long a node may take after SIGTERM to hand its messages on to its peers and to exit.
+	// termGrace is the default of EndOptions.Grace.
 	termGrace = 3 * time.Second
 )
 
 const blockedHint = "inspect the process with ps; it may be blocked in the kernel, or held by a debugger"
 
 // SignalAndWait sends a signal and waits for its effect: the process has ended after SIGKILL, is suspended after
-// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. For SIGTERM, it calls End. It returns
-// nil if the process has already ended.
+// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. It returns nil
+// if the process has already ended.
 func (p Process) SignalAndWait(sig unix.Signal) error {
-	if sig == unix.SIGTERM {
-		return p.End(context.Background(), EndOptions{})
-	}
-
 	h, err := p.Find(false)
 	if err != nil {
 		return p.signalError(err)
@@ -73,9 +69,10 @@ func (p Process) hasReactedTo(sig unix.Signal) bool {
 // EndOptions say how End asks a process to exit before sending signals. With the zero value, End does not ask.
 type EndOptions struct {
 	HasIdentifiedItself bool // see Find
-	// Request, unless nil, asks the node to exit, and reports whether the node has accepted the request.
+	// Request, unless nil, asks the node to exit, and reports whether the node has accepted the request. It needs
+	// a timeout of its own.
 	Request func(ctx context.Context) (isAccepted bool)
-	// Grace is how long the request and the exit may take together.
+	// Grace is how long the exit may take after an accepted request, or after SIGTERM.
 	Grace time.Duration
 }
 
@@ -95,18 +92,18 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 		return problem.Wrap(context.Cause(ctx), "stop node %d", p.Node)
 	}
 
-	isAccepted := false
-	if o.Request != nil {
-		draining, cancel := context.WithTimeout(ctx, o.Grace)
+	grace := cmp.Or(o.Grace, termGrace)
+	isAccepted := o.Request != nil && o.Request(ctx)
+	if isAccepted {
+		exiting, cancel := context.WithTimeout(ctx, grace)
 		defer cancel()
-		isAccepted = o.Request(draining)
-		if isAccepted && h.Wait(draining) == nil {
+		if h.Wait(exiting) == nil {
 			return nil
 		}
 	}
 
 	if !isAccepted && !p.Inspect().Suspended {
-		hasEnded, err := h.endBy(ctx, unix.SIGTERM, termGrace)
+		hasEnded, err := h.endBy(ctx, unix.SIGTERM, grace)
 		if err != nil {
 			return err
 		}

@@ -1,0 +1,111 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/base/wait"
+	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
+	"gossip/internal/core/wire"
+	"gossip/internal/model/link"
+)
+
+// showProgress passes a line to StateDir.Progress.
+func (n *Network) showProgress(line string) {
+	if n.stateDir.Progress != nil {
+		n.stateDir.Progress(line)
+	}
+}
+
+// handoverProgress returns a function that shows the progress of a node's handover.
+func (n *Network) handoverProgress(id int) host.Progress {
+	return func(sent int) {
+		if sent == 0 {
+			n.showProgress(fmt.Sprintf("node %d is waiting for its peers to take its data", id))
+		} else {
+			n.showProgress(fmt.Sprintf("node %d has handed over %s", id, text.Count(sent, "message")))
+		}
+	}
+}
+
+// awaitCatchUp waits until new processes have fetched the messages and the shared state of their peers, for as long as
+// they make progress. The caller need not hold the lock. The nodes go on fetching if the wait ends early.
+func (n *Network) awaitCatchUp(ctx context.Context, ids ...int) {
+	defer n.showProgress("")
+	for _, id := range ids { // the nodes work in parallel, so this takes about as long as the slowest one
+		node, _ := n.record.Node(id)
+		if info := n.snapshot(ctx, node); info.Status.CatchingUp {
+			n.followCatchUp(ctx, node, info.Status)
+		}
+	}
+}
+
+// followCatchUp implements awaitCatchUp for one node, which has reported the given status.
+func (n *Network) followCatchUp(ctx context.Context, node record.Node, status wire.Status) {
+	const pollInterval = 20 * time.Millisecond
+	goal, patience := n.catchUpGoal(ctx, status)
+
+	var most holdings
+	progressAt := time.Now()
+	for status.CatchingUp && time.Since(progressAt) < patience {
+		if status.Messages >= goal.messages && status.StateBytes >= goal.stateBytes {
+			return
+		}
+
+		// Growth beyond the goal comes from new writes, which may never end.
+		held := holdings{
+			messages:   min(status.Messages, goal.messages),
+			stateBytes: min(status.StateBytes, goal.stateBytes) + status.FetchedBytes,
+		}
+		if grown := most.atLeast(held); grown != most {
+			most = grown
+			progressAt = time.Now()
+		}
+		n.showProgress(fmt.Sprintf("node %d has fetched %s", node.ID, held.outOf(goal)))
+
+		if !wait.Sleep(ctx, pollInterval) {
+			return
+		}
+		status = n.snapshot(ctx, node).Status
+	}
+}
+
+// catchUpGoal returns the most that a reachable peer of a node holds, and how long the node may go without progress.
+func (n *Network) catchUpGoal(ctx context.Context, status wire.Status) (goal holdings, patience time.Duration) {
+	var peers []int
+	var pause time.Duration
+	for _, p := range status.Peers {
+		if p.Link == wire.LinkUp && p.Loss < 1 && n.CheckNode(p.ID) == nil {
+			peers = append(peers, p.ID)
+			pause = max(pause, link.ReconciliationPause(p.Conditions))
+		}
+	}
+
+	infos, _ := n.snapshots(ctx, peers) // a peer without a reply holds nothing
+	for _, info := range infos {
+		goal = goal.atLeast(holdings{info.Messages, info.Status.StateBytes})
+	}
+	return goal, statedir.StallTimeout() + pause
+}
+
+// holdings is an amount of data at a node.
+type holdings struct {
+	messages   int
+	stateBytes int64
+}
+
+func (h holdings) atLeast(other holdings) holdings {
+	return holdings{max(h.messages, other.messages), max(h.stateBytes, other.stateBytes)}
+}
+
+// outOf describes the part of the goal that is not reached yet, such as "512 of 2,000 messages".
+func (h holdings) outOf(goal holdings) string {
+	if h.messages < goal.messages {
+		return text.Thousands(h.messages) + " of " + text.Count(goal.messages, "message")
+	}
+	return text.RoundSize(h.stateBytes) + " of shared state"
+}
