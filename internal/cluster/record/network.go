@@ -62,6 +62,17 @@ type Network struct {
 	Durable    bool `json:"durable,omitempty"`
 	Resumed    bool `json:"resumed,omitempty"`
 
+	// StartSettings has the settings with which the user started a durable network, by the names of their flags. No
+	// process starts from them: they only let a resume recognize the original command line. It is nil if an earlier
+	// release wrote the record.
+	StartSettings map[string]string `json:"start_settings,omitempty"`
+	// SetAsideFrom is the name that the network had until a new network took it. A resume clears it.
+	SetAsideFrom string `json:"set_aside_from,omitempty"`
+	// SliceNetwork is the name under which the slices serve a network that was set aside; otherwise it is empty.
+	SliceNetwork string `json:"slice_network,omitempty"`
+	// SliceData is what the journals on the slices held at the last stop.
+	SliceData DataStatus `json:"slice_data,omitempty"`
+
 	// NodeArgs has additional command-line arguments for every node.
 	NodeArgs []string `json:"node_args,omitempty"`
 	// OwnArgs has additional arguments for individual nodes, by node ID. Clones of the record share the map, so
@@ -113,6 +124,16 @@ type Node struct {
 	Outbound string `json:"outbound,omitempty"`
 	Inbound  string `json:"inbound,omitempty"`
 }
+
+// DataStatus says whether the journals of a durable network hold messages or keys.
+type DataStatus string
+
+// The values of DataStatus.
+const (
+	DataSaved   DataStatus = "saved"
+	DataNone    DataStatus = "none"
+	DataUnknown DataStatus = "unknown" // a journal could not be read, or its slice did not answer
+)
 
 // NoGroup is the group of a node whose topology has no groups, or that joined later.
 const NoGroup = -1
