@@ -45,6 +45,9 @@ type Summary struct {
 	Problem   string `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
 	Machine   string `json:"machine,omitempty"` // the name of the machine on which it was started
 
+	// Data says whether the journals hold messages or keys. It is empty unless the network is durable.
+	Data record.DataStatus `json:"data,omitempty"`
+
 	// HoldsHosts is true if the network has ended or failed to start, but may still have a job, a key or
 	// processes on other machines. Stop releases them.
 	HoldsHosts bool `json:"holds_hosts,omitempty"`
@@ -52,6 +55,8 @@ type Summary struct {
 
 // Networks lists the networks of this user, running or not, in the order of their names.
 func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
+	d.finishKilledStarts(ctx)
+
 	names, err := statedir.Networks(d.Path)
 	if err != nil {
 		return nil, err
@@ -67,7 +72,9 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err)
 		switch {
 		case isElsewhere:
-			sum := d.newNetwork(*away.Record).summary()
+			n = d.newNetwork(*away.Record)
+			sum := n.summary()
+			sum.Data = n.dataStatus(ctx)
 			sum.Condition = Elsewhere
 			sum.Alive = 0   // the recorded process IDs mean nothing here
 			sum.EndedNS = 0 // the network may still run, whatever its record says
@@ -85,6 +92,7 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 			list = append(list, Summary{Network: name, Condition: Damaged, Problem: err.Error()})
 		default:
 			sum := n.summary()
+			sum.Data = n.dataStatus(ctx)
 			hasEnded := n.record.WasStopped() || sum.Condition == Died
 			sum.HoldsHosts = hasEnded && d.holdsUnusedHosts(name)
 			list = append(list, sum)

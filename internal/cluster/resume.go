@@ -121,6 +121,8 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 	rec.Died = false
 	rec.Stopping = false
 	rec.Forgotten = false
+	rec.SetAsideFrom = ""
+	rec.SliceData = ""
 	rec.Resumed = true
 
 	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return !f.IsLinkSetting() })

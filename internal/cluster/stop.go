@@ -39,6 +39,8 @@ func (n *Network) Stop(ctx context.Context) error {
 		}
 		n.record = current.record
 	}
+
+	current.finishReplacingOrWarn(ctx) // its start may have been killed
 	n.lifeline.Close()
 	return nil
 }
@@ -95,9 +97,7 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 		}
 
 		if away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); isElsewhere {
-			if d.Warn != nil {
-				d.Warn(fmt.Sprintf("network %q was not stopped: %s", name, away.Where))
-			}
+			d.warnf("network %q was not stopped: %s", name, away.Where)
 			continue
 		}
 		if err != nil {
@@ -123,6 +123,7 @@ func (n *Network) endNodes(ctx context.Context) error {
 	var err error
 	if len(n.record.Hosts) > 0 {
 		err = n.stateDir.release(ctx, n.record.Network)
+		n.record.SliceData = n.dataStatus(ctx)
 	} else if statedir.CanBeRunning(&n.record) {
 		const isWholeNetwork = true
 		err = n.local().EndAll(ctx, n.record.Nodes, isWholeNetwork)

@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -31,6 +33,8 @@ network is in one of these states:
   died       all nodes have exited, although the network was not stopped
   damaged    its state file cannot be read
   elsewhere  it was started on another machine or in another container
+
+For durable networks, DATA says whether messages or keys are on disk: saved, none or unknown.
 
 [details]
 A network that was stopped, has died or failed to start can still hold other hosts, for example if its Nomad
@@ -72,27 +76,38 @@ func (r listNetworksResult) WriteText(p text.Page) error {
 	}
 
 	var t text.Table
-	t.Row("NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED")
-	for _, n := range r.Networks {
-		state := string(n.Condition)
-		if n.HoldsHosts {
-			state += ", holds hosts"
-		}
-		if n.CreatedNS == 0 { // without a state file, the other columns are unknown
-			t.Row(n.Network, state, "-", "-", "-", "-")
-			continue
-		}
+	titles := []string{"NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED"}
+	if slices.ContainsFunc(r.Networks, func(n cluster.Summary) bool { return n.Durable }) {
+		titles = append(titles, "DATA")
+	}
+	t.Row(titles...)
 
-		nodes := strconv.Itoa(n.Nodes)
-		if n.Condition == cluster.PartlyRunning {
-			nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
-		}
-		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
-		if len(n.Hosts) > 0 {
-			ports = "on " + text.Count(len(n.Hosts), "host")
-		}
-		started := time.Unix(0, n.CreatedNS).Format(time.DateTime)
-		t.Row(n.Network, state, nodes, n.Topology.Kind, ports, started)
+	for _, n := range r.Networks {
+		cells := networkCells(n)
+		t.Row(cells[:len(titles)]...)
 	}
 	return t.Write(p)
+}
+
+// networkCells returns the row of a network, including the column DATA.
+func networkCells(n cluster.Summary) []string {
+	state := string(n.Condition)
+	if n.HoldsHosts {
+		state += ", holds hosts"
+	}
+	if n.CreatedNS == 0 { // without a state file, the other columns are unknown
+		return []string{n.Network, state, "-", "-", "-", "-", "-"}
+	}
+
+	nodes := strconv.Itoa(n.Nodes)
+	if n.Condition == cluster.PartlyRunning {
+		nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
+	}
+	ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
+	if len(n.Hosts) > 0 {
+		ports = "on " + text.Count(len(n.Hosts), "host")
+	}
+	started := time.Unix(0, n.CreatedNS).Format(time.DateTime)
+	data := cmp.Or(string(n.Data), "-")
+	return []string{n.Network, state, nodes, n.Topology.Kind, ports, started, data}
 }

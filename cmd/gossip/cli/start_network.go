@@ -66,7 +66,7 @@ Without --latency, CPU scheduling decides which copy of a message arrives first,
 take the shortest path.
 
 A network started with --durable keeps its messages and shared state on disk, and --resume restarts it with
-that data after a stop or a reboot. Starting a new network with the same name deletes the data.
+that data after a stop or a reboot. A new network with the same name sets the saved one aside as NAME-previous.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 

@@ -38,7 +38,7 @@ Stop every node of the network and release its ports. The logs remain available 
 again.
 
 The messages are lost unless the network is durable. For a durable network, start-network --resume restores
-them, and start-network without --resume deletes them.
+them.
 
 With --all, the command stops every network, and succeeds even if none is running.
 

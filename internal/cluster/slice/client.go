@@ -233,6 +233,16 @@ func (c *Client) RemoveJournals(createdNS int64) error {
 	return err
 }
 
+// DataStatus reports whether the host's journals hold data, for the network whose record.Network.CreatedNS is
+// createdNS. The status is unknown if the slice does not answer, or is of a release without this request.
+func (c *Client) DataStatus(ctx context.Context, createdNS int64) record.DataStatus {
+	reply, err := c.queryIfReachable(ctx, request{Verb: verbDataStatus, CreatedNS: createdNS}, nil)
+	if err != nil {
+		return record.DataUnknown
+	}
+	return reply.Data
+}
+
 // CopyLogs copies the logs that have changed on the host into the directory of the network on this machine.
 func (c *Client) CopyLogs(ctx context.Context, dir statedir.NetworkDir) error {
 	var saveErr error // the first failure to save a log

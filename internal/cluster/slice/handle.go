@@ -66,6 +66,8 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 		}
 	case verbRemoveJournals:
 		err = os.RemoveAll(c.dir.JournalDir(&record.Network{CreatedNS: q.CreatedNS}))
+	case verbDataStatus:
+		r.Data = c.dir.DataStatus(&record.Network{CreatedNS: q.CreatedNS})
 	case verbClock:
 		r.NowNS = nowNS(local.Record)
 	case verbOffsets:

@@ -1,6 +1,7 @@
 package slice
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"sync"
@@ -68,7 +69,7 @@ func (p *Pool) Client(rec *record.Network, h record.Host, key *keytls.Key) *Clie
 		to := endpoint{
 			name:      h.Name,
 			addr:      h.Addr,
-			network:   rec.Network,
+			network:   cmp.Or(rec.SliceNetwork, rec.Network),
 			startID:   rec.StartID,
 			key:       key,
 			isOnNomad: rec.Job != nil,

@@ -66,6 +66,7 @@ type reply struct {
 	Ready      int                    `json:",omitempty"` // the number of new nodes that are ready so far
 	Nodes      []record.Node          `json:",omitempty"`
 	HandedOver int                    `json:",omitempty"` // the argument of a host.Progress
+	Data       record.DataStatus      `json:",omitempty"`
 	Log        *host.LogCopy          `json:",omitempty"`
 	NowNS      int64                  `json:",omitempty"`
 	Offsets    map[string]ClockOffset `json:",omitempty"` // the clock offsets, by slice address
@@ -92,6 +93,7 @@ const (
 	verbSyncJournals   = "sync-journals"
 	verbRemove         = "remove"
 	verbRemoveJournals = "remove-journals"
+	verbDataStatus     = "data-status"
 	verbLogs           = "logs"
 	verbClock          = "clock"
 	verbOffsets        = "offsets"

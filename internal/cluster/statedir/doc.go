@@ -30,5 +30,5 @@
 //
 // When a network ends, its directory stays, so that the logs can be read. The directory is kept until a network of the
 // same name starts, or until the network is no longer among the 16 that ended last. The limit of 16 does not apply to
-// durable networks.
+// durable networks, and a start moves a durable network with data to another name; see NetworkDir.SetAside.
 package statedir

@@ -26,11 +26,12 @@ func (d NetworkDir) HoldsHosts() bool {
 // RecordHosts writes the part of a record that is needed to release its hosts.
 func (d NetworkDir) RecordHosts(rec *record.Network) error {
 	hosts := record.Network{
-		Network: rec.Network,
-		StartID: rec.StartID,
-		KeyFile: rec.KeyFile,
-		Hosts:   rec.Hosts,
-		Job:     rec.Job,
+		Network:      rec.Network,
+		SliceNetwork: rec.SliceNetwork,
+		StartID:      rec.StartID,
+		KeyFile:      rec.KeyFile,
+		Hosts:        rec.Hosts,
+		Job:          rec.Job,
 	}
 	err := replaceFile(d.hostsPath(), wire.AppendJSON(nil, hosts))
 	return WrapError(err, "record the hosts of network %q", rec.Network)

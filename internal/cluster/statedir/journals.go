@@ -1,14 +1,17 @@
 package statedir
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"gossip/internal/cluster/record"
 	"gossip/internal/real/journal"
+	"gossip/internal/real/node"
 )
 
 // JournalDir returns the directory with the journals of a durable network.
@@ -25,6 +28,32 @@ func (d NetworkDir) JournalPath(rec *record.Network, id int) string {
 func (d NetworkDir) JournalDirs() []string {
 	names, _ := fs.Glob(os.DirFS(d.Path()), "journals-*") // only a malformed pattern is an error
 	return slices.DeleteFunc(names, func(name string) bool { return !ownName().MatchString(name) })
+}
+
+// DataStatus reports whether the journals of a network on this machine hold messages or keys. The journals of removed
+// nodes count, and so do the copies of damaged journals.
+func (d NetworkDir) DataStatus(rec *record.Network) record.DataStatus {
+	dir := d.JournalDir(rec)
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return record.DataUnknown
+	}
+
+	status := record.DataNone
+	for _, e := range entries {
+		if !strings.Contains(e.Name(), ".journal") {
+			continue
+		}
+
+		holdsData, err := node.JournalHoldsData(filepath.Join(dir, e.Name()))
+		if holdsData {
+			return record.DataSaved
+		}
+		if err != nil {
+			status = record.DataUnknown
+		}
+	}
+	return status
 }
 
 // RemoveOtherJournals removes the journals of earlier durable networks of the same name. If rec is not durable, it also

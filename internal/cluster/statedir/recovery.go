@@ -133,11 +133,8 @@ func (d NetworkDir) AbandonHint(prefix string) string {
 		return prefix + " remove " + d.Path()
 	}
 
-	const suffix = "-restored"
-	keptLength := min(len(d.Network), record.MaxNameLength-len(suffix))
-	name := d.Network[:keptLength] + suffix
-	restored := NetworkDir{Root: d.Root, Network: name}
-	flags := "-N " + name + " --state-dir " + text.ShellWord(d.Root)
+	restored := d.WithSuffix("-restored")
+	flags := "-N " + restored.Network + " --state-dir " + text.ShellWord(d.Root)
 
 	return strings.Join([]string{
 		prefix + " copy the journals, which hold the messages and the shared state, into a new network:",

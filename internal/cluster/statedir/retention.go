@@ -65,8 +65,8 @@ func (d NetworkDir) removeIfEnded() {
 
 	loaded, err := d.Read()
 	neverStarted := errors.Is(err, fs.ErrNotExist)
-	hasEnded := err == nil && isRemovable(&loaded.Record)
-	if (neverStarted || hasEnded) && !d.HoldsHosts() {
+	isDispensable := err == nil && isRemovable(&loaded.Record) && d.Displaced(&loaded.Record) == nil
+	if (neverStarted || isDispensable) && !d.HoldsHosts() {
 		_ = d.remove()
 	}
 }

@@ -178,7 +178,13 @@ func (l *lab) allSlicesAreKilled() {
 	l.start("circular -n 3")
 	journals, err := filepath.Glob(filepath.Join(l.dir, ".slices", "*", l.name, "journals-*"))
 	require.NoError(l, err)
-	assert.Empty(l, journals, "a new network deletes them, wherever it runs")
+	assert.Len(l, journals, len(slices), "a new network leaves them to the network that it sets aside")
+
+	l.doAll("stop-network;start-network line -n 1 --durable --ports-origin 0;send-message 1 newer;stop-network")
+	l.start("line -n 1")
+	for _, dir := range journals {
+		assert.NoDirExists(l, dir, "the next network that is set aside deletes them, wherever it has run")
+	}
 }
 
 // Something between the command and the slices refuses connections for a while.
