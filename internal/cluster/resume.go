@@ -28,6 +28,10 @@ type ResumeOptions struct {
 	// Without SetAccess, the saved setting normally stays. Open replaces it only if that setting relies on the kernel
 	// to identify callers, and this kernel cannot identify them.
 	SetAccess bool
+
+	// Adjust, unless nil, is called with the saved record before any node starts. It may change the settings of the
+	// nodes, or refuse the resume with an error.
+	Adjust func(saved *record.Network) error
 }
 
 // Damage is what was wrong with the journal of a node.
@@ -48,6 +52,11 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	n, err := d.readResumable(ctx, o.Network)
 	if err != nil {
 		return nil, nil, err
+	}
+	if o.Adjust != nil {
+		if err := o.Adjust(&n.record); err != nil {
+			return nil, nil, err
+		}
 	}
 	if err := n.prepareResume(o); err != nil {
 		return nil, nil, err
@@ -84,6 +93,15 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 		}
 	}
 	return n, damaged, nil
+}
+
+// MayBeDurable reports whether the network of that name is durable, or has a record that cannot be used.
+func (d StateDir) MayBeDurable(network string) bool {
+	n, err := d.read(network)
+	if err != nil {
+		return !errors.Is(err, fs.ErrNotExist)
+	}
+	return n.record.Durable
 }
 
 // readResumable reads a network, and fails unless it is durable, has ended, and has valid peers.

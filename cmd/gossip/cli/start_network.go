@@ -66,9 +66,12 @@ take the shortest path.
 A network started with --durable keeps its messages and shared state on disk, and --resume restarts it with
 that data after a stop or a reboot. A new network with the same name sets the saved one aside as NAME-previous.
 
+--resume can raise --store-limit, and change --retain and --grace. Other settings must be omitted or unchanged. If
+nothing is saved, --resume with a topology or --durable starts a durable network, so one command line suits a service.
+
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
-` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: there is no durable network to resume"},
+` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: no network is saved, and none is described"},
 			exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip start-network
   gossip start-network power-law -n 32 --plot network.png
@@ -86,14 +89,9 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 			}
 
 			if opts.resume {
-				return runResume(cmd, c, &opts, started)
+				return resumeOrStart(cmd.Context(), c, &opts, args, started)
 			}
-
-			plotFile, err := opts.parse(cmd.Context(), c, args)
-			if err != nil {
-				return err
-			}
-			return runStartNetwork(cmd.Context(), c, &opts, plotFile, started)
+			return runStartNetwork(cmd.Context(), c, &opts, args, started)
 		},
 		ValidArgsFunction: completeTopology,
 	}
@@ -264,8 +262,15 @@ func invalidTagError(arg string, err error) error {
 		WithHint("use NODES:NAME=VALUE, such as 1..4:role=cache or all:zone=a")
 }
 
-func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, plotFile graphFile,
-	started time.Time) error {
+func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
+	plotFile, err := opts.parse(ctx, c, args)
+	if err != nil {
+		return err
+	}
+	if opts.Durable {
+		opts.StartSettings = opts.startSettings()
+	}
+
 	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
@@ -280,6 +285,9 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, plo
 		return err
 	}
 
+	if opts.resume && !c.quiet {
+		c.noteUnlessJSON("note: there was no network %q to resume, so this is a new one", c.network)
+	}
 	opts.network.printNotes(c)
 	result := startNetworkResult{
 		ReadyMS: time.Since(started).Milliseconds(),
@@ -289,8 +297,20 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, plo
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
+	return finishStart(ctx, c, opts, network, plotFile)
+}
 
-	plotErr := plotFile.save(network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
+// finishStart carries out --plot and --foreground.
+func finishStart(ctx context.Context, c *cli, opts *startNetworkOptions, network *cluster.Network,
+	plotFile graphFile) error {
+	var plotErr error
+	if opts.Graph == nil && plotFile.path != "" { // a resume generates no graph
+		opts.Graph, _, plotErr = network.Graph(ctx)
+	}
+	if plotErr == nil {
+		plotErr = plotFile.save(network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
+	}
+
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
 		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")

@@ -32,6 +32,7 @@ type startNetworkResult struct {
 	Compress   bool              `json:"compress,omitempty"`
 	Scenario   map[string]string `json:"scenario"` // see settings.Network.Texts
 
+	Resumed bool                `json:"resumed,omitempty"` // false for a new network, even with --resume
 	Nodes   []startedNodeResult `json:"nodes"`
 	ReadyMS int64               `json:"ready_ms"`
 	FileIDs []int               `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
@@ -71,6 +72,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 	}
 
 	r.Network = rec.Network
+	r.Resumed = rec.Resumed
 	r.Topology = rec.Topology
 	r.Membership = cmp.Or(rec.Membership, catalog.Static)
 	r.Protocol.Name, r.Protocol.Params = rec.Settings()

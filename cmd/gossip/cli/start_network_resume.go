@@ -1,35 +1,75 @@
 package cli
 
 import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
 	"time"
-
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/scenario"
 )
 
-// runResume restarts a durable network, for --resume.
-func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started time.Time) error {
-	if err := checkResumeFlags(cmd); err != nil {
+// resumeOrStart carries out --resume. If nothing is saved, it starts the network that the command line describes.
+func resumeOrStart(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	if stateDir.MayBeDurable(c.network) || !opts.describesNetwork(args) {
+		return runResume(ctx, c, opts, args, started)
+	}
+
+	if !opts.network.IsGiven("durable") {
+		opts.Durable = true // so that the same command line can resume it
+	}
+	return runStartNetwork(ctx, c, opts, args, started)
+}
+
+// describesNetwork reports whether the command line has more than what only adjusts a saved network.
+func (o *startNetworkOptions) describesNetwork(args []string) bool {
+	described := slices.DeleteFunc(o.network.Names(), o.isStorageSetting)
+	return len(args) > 0 || o.Durable || o.network.file != "" || len(described) > 0
+}
+
+func (o *startNetworkOptions) isStorageSetting(name string) bool {
+	f := o.network.Flag(name)
+	return f != nil && f.Section == settings.StorageSection
+}
+
+// runResume restarts a durable network.
+func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
+	given, err := opts.parseResume(ctx, c, args)
+	if err != nil {
+		return err
+	}
+	plotFile, err := opts.resumePlotFile(c)
+	if err != nil {
 		return err
 	}
 	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
 	}
-	if opts.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
-		return err
-	}
 
-	network, damaged, err := stateDir.Resume(cmd.Context(), cluster.ResumeOptions{
+	network, damaged, err := stateDir.Resume(ctx, cluster.ResumeOptions{
 		StartOptions: opts.StartOptions,
-		MovePorts:    cmd.Flags().Changed("ports-origin"),
-		SetAccess:    cmd.Flags().Changed("open"),
+		MovePorts:    opts.network.IsGiven("ports-origin"),
+		SetAccess:    opts.network.IsGiven("open"),
+		Adjust: func(saved *record.Network) error {
+			if err := opts.checkUnchanged(c, given, *saved); err != nil {
+				return err
+			}
+			return opts.adjustStorage(c, given, saved)
+		},
 	})
 	c.eraseProgress()
 	if err != nil {
@@ -44,28 +84,132 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	}
 
 	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
-	if err := announceStart(cmd.Context(), c, network, result, opts.foreground); err != nil {
+	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	if opts.foreground {
-		return stayInForeground(cmd.Context(), c, network)
+	return finishStart(ctx, c, opts, network, plotFile)
+}
+
+// parseResume returns the settings that the command line gives. Unlike parse, it does not require that they describe a
+// whole network, or that its input files still exist.
+func (o *startNetworkOptions) parseResume(ctx context.Context, c *cli, args []string) (given settingTexts, err error) {
+	if err := o.parseHosts(c); err != nil {
+		return nil, err
+	}
+
+	o.network.Topology = args
+	if err := o.network.readSettings(ctx); err != nil {
+		return nil, err
+	}
+	if err := o.network.CheckCommand(); err != nil {
+		return nil, err
+	}
+	o.network.Topology = scenario.NormalizeTopology(o.network.Topology)
+
+	given = o.givenSettings()
+	if len(o.network.Topology) > 0 {
+		given[topologySetting], err = standardTopology(o.network.Topology)
+	}
+	return given, err
+}
+
+// resumePlotFile returns the file of --plot.
+func (o *startNetworkOptions) resumePlotFile(c *cli) (graphFile, error) {
+	file, err := o.plot.graphFile(c.network)
+	if err != nil {
+		return file, err
+	}
+
+	o.network.setup = new(scenario.Setup) // a resume reads no graph, so the arguments stand in for its path
+	return file, o.network.checkOverwrite("--plot", file.path, o.network.Topology...)
+}
+
+// checkUnchanged refuses the settings that the saved network had neither at its start nor at its end.
+func (o *startNetworkOptions) checkUnchanged(c *cli, given settingTexts, saved record.Network) error {
+	original, current := originalSettings(saved), currentSettings(saved)
+
+	var changes, unchecked []string
+	for _, name := range slices.DeleteFunc(given.names(), o.isStorageSetting) {
+		_, isRecorded := original[name]
+		isOriginalKnown := isRecorded || saved.StartSettings != nil
+
+		switch {
+		case isOriginalKnown && given.matches(original, name): // unchanged
+		case isOriginalKnown && given[name] == original[name]:
+			changes = append(changes, original.describe(name)+" (the file has changed)")
+		case current[name] != "" && given.matches(current, name): // a later command has made this change
+		case isOriginalKnown:
+			changes = append(changes, fmt.Sprintf("%s (given: %s)", original.describe(name), given.describe(name)))
+		default:
+			unchecked = append(unchecked, given.describe(name))
+		}
+	}
+	if len(changes) > 0 {
+		return changedSettingsError(saved.Network, changes...)
+	}
+
+	if len(unchecked) > 0 {
+		c.warnOnce("the network keeps its saved settings; the release that saved it did not record whether it was " +
+			"started with " + text.And(unchecked))
+	}
+	return o.checkParams(saved)
+}
+
+// checkParams refuses a value of --param that differs from the saved one, or from its default.
+func (o *startNetworkOptions) checkParams(saved record.Network) error {
+	if len(o.network.Params) == 0 {
+		return nil
+	}
+
+	membership, _ := catalog.LookupMembership(saved.Membership) // NewProtocolOver reports an unknown one
+	o.network.CompleteParamNames(membership, saved.Protocol)
+	params := maps.Collect(maps.All(saved.Params))
+	maps.Copy(params, o.network.Params.Values())
+	wanted, err := catalog.NewProtocolOver(saved.Membership, saved.Protocol, params)
+	if err != nil {
+		return o.network.ErrorAsTyped(err)
+	}
+
+	_, savedValues := saved.Settings()
+	for _, p := range wanted.Settings() {
+		if o.network.Params.Has(p.Name) && p.Value != savedValues[p.Name] {
+			change := fmt.Sprintf("--param %s=%s (given: %s)", p.Name, savedValues[p.Name], p.Value)
+			return changedSettingsError(saved.Network, o.network.AsTyped(change))
+		}
 	}
 	return nil
 }
 
-// checkResumeFlags refuses the arguments and flags that would change the saved settings of a network.
-func checkResumeFlags(cmd *cobra.Command) error {
-	allowed := strings.Fields("resume durable open ports-origin foreground timeout quiet verbose")
-	refused := cmd.Flags().Args()
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Changed && !slices.Contains(allowed, f.Name) {
-			refused = append(refused, "--"+f.Name)
-		}
-	})
+func changedSettingsError(network string, changes ...string) error {
+	return problem.Usagef("--resume cannot change the settings of network %q: it was started with %s", network,
+		text.Printable(text.And(changes))).
+		WithHint("omit what differs, or start another network with -N NAME")
+}
 
-	if len(refused) > 0 {
-		return problem.Usagef("--resume restarts a network with its saved settings, and cannot change them").
-			WithHint("omit " + text.Printable(strings.Join(refused, " ")))
+// adjustStorage puts the given storage settings into the record. The store never shrinks, because the saved data might
+// not fit.
+func (o *startNetworkOptions) adjustStorage(c *cli, given settingTexts, saved *record.Network) error {
+	wanted := settings.Network{Node: saved.NodeSettings()}
+	savedLimit := cmp.Or(wanted.Node.StoreLimit, gossip.DefaultStoreLimit)
+	for _, name := range o.network.Names() {
+		if o.isStorageSetting(name) {
+			f := o.network.Flag(name)
+			f.Row.Set(&wanted, f.Values[0])
+		}
 	}
+
+	const limitFlag = "store-limit"
+	if o.network.IsGiven(limitFlag) && wanted.Node.StoreLimit < savedLimit {
+		limit := text.FormatSize(savedLimit)
+		if !given.matches(saved.StartSettings, limitFlag) {
+			return problem.Usagef("--resume cannot shrink the store of network %q: it has --store-limit %s, and "+
+				"its data might not fit into %s", saved.Network, limit, given[limitFlag]).
+				WithHint("omit --store-limit, or give at least " + limit)
+		}
+		c.note("note: --store-limit stays at %s, to which an earlier --resume has raised it", limit)
+		wanted.Node.StoreLimit = savedLimit
+	}
+
+	saved.SetNodeSettings(wanted.Node)
 	return nil
 }

@@ -143,6 +143,24 @@ func TestStoredState4AndJournal1(t *testing.T) {
 	assert.Equal(t, "112\n", run("get visits --node 1"))
 }
 
+func TestResumeComparesWhatAStoredStateHas(t *testing.T) {
+	t.Parallel()
+	_, dir := storedNetwork(t, "state-4")
+	resume := func(settings string) (code int, stderr string) {
+		args := strings.Fields("start-network --resume --ports-origin 0 -N stored " + settings)
+		code, _, stderr = execute(t, append(args, "--state-dir", filepath.Dir(dir))...)
+		return code, stderr
+	}
+
+	code, stderr := resume("--protocol dedup")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "started with --protocol hybrid")
+
+	code, stderr = resume("--protocol hybrid --param fanout=2 --latency 1ms --tag 1..2:role=cache --store-limit 1GiB")
+	assert.Equal(t, exitDone, code)
+	assert.Contains(t, stderr, "did not record whether it was started with --tag 1..2:role=cache\n")
+}
+
 // Node 3 has no peers. The damage hits the record in which node 1 sets the color to red, before green.
 func TestDamageInJournal1CostsOneRecord(t *testing.T) {
 	t.Parallel()

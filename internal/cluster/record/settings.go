@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -120,6 +121,23 @@ func (r *Network) SetOpen(isOpen bool) {
 // an older version of gossip adds a node. That version would ignore an unknown field, and start the node without the
 // setting. An unknown argument, in contrast, makes the node refuse to start.
 func (r Network) NodeSettings() settings.Node { return settings.ParseNode(r.NodeArgs) }
+
+// SetNodeSettings replaces the settings of the nodes that start from now on. It keeps their other arguments.
+func (r *Network) SetNodeSettings(s settings.Node) {
+	replaced := r.NodeSettings().Args()
+	args := s.Args()
+
+	isReplaced := false // applies to a flag and to the value that follows it
+	for _, arg := range r.NodeArgs {
+		if strings.HasPrefix(arg, "--") {
+			isReplaced = slices.Contains(replaced, arg)
+		}
+		if !isReplaced {
+			args = append(args, arg)
+		}
+	}
+	r.NodeArgs = args
+}
 
 // Scenario returns the settings of the nodes and the links, see settings.Network.Texts.
 func (r Network) Scenario() map[string]string {

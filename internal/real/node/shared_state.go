@@ -121,7 +121,18 @@ func (d *driver) errStateFull() error {
 		text += fmt.Sprintf(", and %d bytes are tombstones of deleted keys and elements", usage.Tombstones)
 	}
 	return fmt.Errorf("%s; deleting a key frees its value at once, but its tombstone of over 256 bytes only "+
-		"after --grace (%s); for more room, start a network with a larger --store-limit", text, grace)
+		"after --grace (%s); for more room, %s", text, grace, d.cfg.largerStoreAdvice())
+}
+
+// largerStoreAdvice says how to get a larger store. For a durable node, it names the way that keeps the data.
+func (c Config) largerStoreAdvice() string {
+	switch {
+	case c.DurableDir == "":
+		return "start a network with a larger --store-limit"
+	case c.StartID == "": // the node is run by hand
+		return "restart the node with a larger --store-limit"
+	}
+	return "stop the network, and run gossip start-network --resume -N " + c.Network + " with a larger --store-limit"
 }
 
 func (d *driver) stateUsage() crdt.Usage {
