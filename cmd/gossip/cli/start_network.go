@@ -3,8 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"net"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,30 +10,9 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
-	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/tag"
-	"gossip/internal/files/nodename"
-	"gossip/internal/model/fault"
-	"gossip/internal/model/flags"
-	"gossip/internal/model/settings"
-	"gossip/internal/real/node"
 	"gossip/internal/study/render"
 )
-
-// startNetworkOptions are the arguments and flags of start-network. parse turns them into the StartOptions.
-type startNetworkOptions struct {
-	cluster.StartOptions
-
-	network    networkArgs
-	placement  placementArgs
-	plot       plotFlag
-	tags       []string // the values of --tag, each NODES:NAME=VALUE
-	subscribe  []string // the values of --subscribe, each TOPIC[=NODES]
-	open       nodecmd.OpenFlag
-	resume     bool
-	foreground bool
-}
 
 func newStartNetworkCommand(c *cli) *cobra.Command {
 	var opts startNetworkOptions
@@ -99,169 +76,6 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 	return cmd
 }
 
-func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
-	fs := cmd.Flags()
-	o.network.addTo(cmd, settings.StartNetwork)
-	plot := fs.VarPF(&o.plot, "plot", "P",
-		"plot the topology to FILE (.svg, .png or .pdf); --plot alone writes "+plotDefault)
-	plot.NoOptDefVal = plotDefault
-
-	fs.Var(flags.Int(&o.PortsOrigin, 7000, 0, 65534), "ports-origin",
-		"base `port`: node N listens on this port plus N; 0 picks free ports")
-	fs.StringVar(&o.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
-
-	c.addListFlags(cmd)
-	fs.BoolVar(&o.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
-	fs.DurationVar(&o.ReadyTimeout, "timeout", 0,
-		"maximum time to wait for the nodes to start (default: 10s, plus 20ms per node and 1ms per link)")
-
-	fs.StringArrayVar(&o.tags, "tag", nil,
-		"`tag` for a set of nodes, as NODES:NAME=VALUE, such as 1..4:role=cache; can be repeated")
-	fs.StringArrayVar(&o.subscribe, "subscribe", nil,
-		"subscribe nodes to a `topic`, as TOPIC for all nodes or TOPIC=NODES, such as blocks=1..4 or "+
-			"blocks=30%; can be repeated")
-
-	fs.BoolVar(&o.Durable, "durable", false,
-		"store messages and shared state on disk, so that they survive a restart")
-	fs.BoolVar(&o.resume, "resume", false, "restart a durable network with its saved settings and data")
-	o.open.AddTo(fs)
-	o.placement.addFlags(cmd)
-
-	settings.MarkEveryday(fs, "plot", "ports-origin")
-	sections := map[settings.Section]string{
-		settings.WorkloadSection: "subscribe tag *",
-		settings.LinkSection:     "* ports-origin host open",
-		settings.StorageSection:  "durable resume *",
-		settings.RunSection:      "scenario * foreground timeout",
-		settings.OutputSection:   "plot quiet verbose",
-	}
-	clusterFlags := flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"}
-	groupFlags(cmd, scenarioFlagGroups(sections, clusterFlags)...)
-	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
-}
-
-// parse reads the arguments, checks the flags, and fills in the StartOptions. It returns the file of --plot.
-func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (plotFile graphFile, err error) {
-	if err := o.parseHosts(c); err != nil {
-		return plotFile, err
-	}
-	if plotFile, err = o.plot.graphFile(c.network); err != nil {
-		return plotFile, err
-	}
-
-	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
-		return plotFile, err
-	}
-	if err := o.network.checkOverwrite("--plot", plotFile.path); err != nil {
-		return plotFile, err
-	}
-
-	o.passSettings()
-	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
-		return plotFile, err
-	}
-	return plotFile, o.passTags()
-}
-
-// parseHosts decides where the nodes run, and which callers they accept.
-func (o *startNetworkOptions) parseHosts(c *cli) (err error) {
-	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
-		return problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
-			WithHint("the default is 127.0.0.1; use 0.0.0.0 for all interfaces, or --slices for other machines")
-	}
-	if o.Placement, err = o.placement.parse(c, o.network.IsGiven); err != nil {
-		return err
-	}
-
-	// GOSSIP_OPEN can stand in for --open, but only for nodes on the loopback address of this machine.
-	o.Open = o.open.IsSet()
-	if o.Hosts() == 0 && node.IsLoopback(o.Host) {
-		if o.Open, err = o.open.OnLoopback(c.getenv); err != nil {
-			return err
-		}
-	}
-	o.TLS = !node.IsLoopback(o.Host) && !o.Open
-
-	if o.Hosts() > 0 && !o.network.IsGiven("ports-origin") {
-		// Use free ports, for two reasons. Other users share the hosts. And slices listen on port 7400, which the
-		// default origin of 7000 would give to node 400.
-		o.PortsOrigin = 0
-	}
-	return nil
-}
-
-// passSettings copies the parsed settings of the network into the StartOptions.
-func (o *startNetworkOptions) passSettings() {
-	setup := o.network.setup
-	o.Spec = setup.Topology
-	o.Graph = o.network.graph
-	o.Node = setup.Node
-	o.Links = setup.Links
-
-	o.Protocol = setup.Protocol.Info().Name
-	o.Membership = setup.Protocol.Membership().Name
-	o.Params = o.network.Params.Values()
-
-	o.Data = setup.Data
-	o.DataSeed = o.Spec.Seed
-	o.OwnArgs = make(map[int][]string) // the arguments that differ between the nodes, by node ID
-	for i, value := range setup.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
-		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", value)}
-	}
-}
-
-// passTags adds the tags of --tag to the arguments of their nodes. If a node gets two tags with the same name, the last
-// one wins.
-func (o *startNetworkOptions) passTags() error {
-	tags := make(map[int][]string) // the tags of each node, by node ID
-	for _, arg := range o.tags {
-		nodes, newTag := cutTag(arg)
-		ids, err := o.taggedNodes(arg, nodes, newTag)
-		if err != nil {
-			return err
-		}
-		for _, id := range ids {
-			if tags[id], err = tag.Add(tags[id], newTag); err != nil {
-				return invalidTagError(arg, err)
-			}
-		}
-	}
-
-	for id := range tags {
-		o.OwnArgs[id] = append(o.OwnArgs[id], record.TagArgs(tags[id])...)
-	}
-	return nil
-}
-
-// taggedNodes returns the nodes of the value arg of --tag, whose parts are nodes and newTag. As for the topics of
-// --subscribe, each tag draws with a seed of its own.
-func (o *startNetworkOptions) taggedNodes(arg, nodes, newTag string) ([]int, error) {
-	fileNames := nodename.FromFile(o.Graph.FileInfo())
-	if _, isDrawn := fault.ParseDraw(nodes, fileNames); isDrawn {
-		all := slices.Collect(o.Graph.IDs())
-		ids, _, err := fault.ChooseNodes(nodes, fileNames, all, fault.DegreesIn(o.Graph), seedFor(newTag, o.Spec.Seed))
-		if err != nil {
-			return nil, problem.Wrap(err, "--tag %s", arg)
-		}
-		return ids, nil
-	}
-
-	idList, err := fileNames.ReplaceNames(nodes, "all") // all is a keyword, not a name
-	if err != nil {
-		return nil, problem.Wrap(problem.AsUsage(err), "--tag %s", arg)
-	}
-	ids, err := fault.ParseIDs(idList, o.Graph.Len())
-	if err != nil {
-		return nil, invalidTagError(arg, err)
-	}
-	return ids, nil
-}
-
-func invalidTagError(arg string, err error) error {
-	return problem.Usagef("--tag %s: %v", arg, err).
-		WithHint("use NODES:NAME=VALUE, such as 1..4:role=cache or all:zone=a")
-}
-
 func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
 	plotFile, err := opts.parse(ctx, c, args)
 	if err != nil {
@@ -294,6 +108,67 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, arg
 		FileIDs: opts.Graph.FileIDs(),
 		Preset:  opts.network.Preset.Name,
 	}
+	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
+		return err
+	}
+	return finishStart(ctx, c, opts, network, plotFile)
+}
+
+// resumeOrStart carries out --resume. If nothing is saved, it starts the network that the command line describes.
+func resumeOrStart(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	if stateDir.MayBeDurable(c.network) || !opts.describesNetwork(args) {
+		return runResume(ctx, c, opts, args, started)
+	}
+
+	if !opts.network.IsGiven("durable") {
+		opts.Durable = true // so that the same command line can resume it
+	}
+	return runStartNetwork(ctx, c, opts, args, started)
+}
+
+// runResume restarts a durable network.
+func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
+	given, err := opts.parseResume(ctx, c, args)
+	if err != nil {
+		return err
+	}
+	plotFile, err := opts.resumePlotFile(c)
+	if err != nil {
+		return err
+	}
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+
+	network, damaged, err := stateDir.Resume(ctx, cluster.ResumeOptions{
+		StartOptions: opts.StartOptions,
+		MovePorts:    opts.network.IsGiven("ports-origin"),
+		SetAccess:    opts.network.IsGiven("open"),
+		Adjust: func(saved *record.Network) error {
+			if err := opts.checkUnchanged(c, given, *saved); err != nil {
+				return err
+			}
+			return opts.adjustStorage(c, given, saved)
+		},
+	})
+	c.eraseProgress()
+	if err != nil {
+		return err
+	}
+
+	if opts.open.IsSet() && network.Record().KeyFile != "" {
+		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
+	}
+	for _, d := range damaged {
+		c.noteDamage(d.Node, d.What)
+	}
+
+	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}

@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/settings"
@@ -18,21 +16,7 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// resumeOrStart carries out --resume. If nothing is saved, it starts the network that the command line describes.
-func resumeOrStart(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
-	stateDir, err := c.findStateDir()
-	if err != nil {
-		return err
-	}
-	if stateDir.MayBeDurable(c.network) || !opts.describesNetwork(args) {
-		return runResume(ctx, c, opts, args, started)
-	}
-
-	if !opts.network.IsGiven("durable") {
-		opts.Durable = true // so that the same command line can resume it
-	}
-	return runStartNetwork(ctx, c, opts, args, started)
-}
+// This file reads the command line of --resume, and compares it with the saved network.
 
 // describesNetwork reports whether the command line has more than what only adjusts a saved network.
 func (o *startNetworkOptions) describesNetwork(args []string) bool {
@@ -43,51 +27,6 @@ func (o *startNetworkOptions) describesNetwork(args []string) bool {
 func (o *startNetworkOptions) isStorageSetting(name string) bool {
 	f := o.network.Flag(name)
 	return f != nil && f.Section == settings.StorageSection
-}
-
-// runResume restarts a durable network.
-func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
-	given, err := opts.parseResume(ctx, c, args)
-	if err != nil {
-		return err
-	}
-	plotFile, err := opts.resumePlotFile(c)
-	if err != nil {
-		return err
-	}
-	stateDir, err := c.findStateDir()
-	if err != nil {
-		return err
-	}
-
-	network, damaged, err := stateDir.Resume(ctx, cluster.ResumeOptions{
-		StartOptions: opts.StartOptions,
-		MovePorts:    opts.network.IsGiven("ports-origin"),
-		SetAccess:    opts.network.IsGiven("open"),
-		Adjust: func(saved *record.Network) error {
-			if err := opts.checkUnchanged(c, given, *saved); err != nil {
-				return err
-			}
-			return opts.adjustStorage(c, given, saved)
-		},
-	})
-	c.eraseProgress()
-	if err != nil {
-		return err
-	}
-
-	if opts.open.IsSet() && network.Record().KeyFile != "" {
-		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
-	}
-	for _, d := range damaged {
-		c.noteDamage(d.Node, d.What)
-	}
-
-	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
-	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
-		return err
-	}
-	return finishStart(ctx, c, opts, network, plotFile)
 }
 
 // parseResume returns the settings that the command line gives. Unlike parse, it does not require that they describe a
