@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
+	"gossip/internal/model/fault"
 )
 
 // Heal undoes the named faults. Without a name, it undoes all faults except the link settings of SetLinks. It waits
-// until the nodes that had crashed have their links and the shared state, and returns the faults that it has undone.
+// until the nodes that had crashed have their links and their data, and returns the faults that it has undone.
 func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, error) {
 	for _, name := range names {
 		isNamed := func(f record.Fault) bool { return f.Name == name }
@@ -28,10 +30,46 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 		return slices.Contains(names, f.Name)
 	})
 	if err == nil {
+		err = n.RepairLosses(ctx, healed)
+	}
+	if err == nil {
 		n.awaitRestarted(ctx, before)
 		n.awaitMeshes(ctx)
 	}
 	return healed, err
+}
+
+// RepairLosses makes the nodes fetch what they have missed, if one of the changes is the end of a random loss.
+func (n *Network) RepairLosses(ctx context.Context, changes []record.Fault) error {
+	endsLoss := func(f record.Fault) bool { return f.Over && f.LosesSomePackets() }
+	if !slices.ContainsFunc(changes, endsLoss) {
+		return nil
+	}
+	return n.reopenLinks(ctx)
+}
+
+// reopenLinks closes all links and waits for the new ones, whose ends then reconcile. It does nothing if the protocol
+// never reconciles, or does so in each cycle.
+func (n *Network) reopenLinks(ctx context.Context) error {
+	if protocol := n.record.ProtocolInfo(); !protocol.Reliable || protocol.RepairsLoss() {
+		return nil
+	}
+
+	reset, err := fault.Parse("reset all", fault.Clock{})
+	if err != nil {
+		return err
+	}
+	line, err := n.Timeline(fault.Plan{reset}, 0)
+	if err != nil {
+		return err
+	}
+	if err := n.RunFaults(ctx, line, func(record.Fault) {}); err != nil {
+		return err
+	}
+
+	ids := n.record.IDs()
+	parallel.Each(ids, func(id int) error { return n.awaitLinks(ctx, id, ids) }) // a stalled node links later
+	return nil
 }
 
 // healHint suggests the fault that the user probably meant by an unknown name. Users tend to type the text of a fault

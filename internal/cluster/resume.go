@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
@@ -143,7 +144,7 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 	rec.SliceData = ""
 	rec.Resumed = true
 
-	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return !f.IsLinkSetting() })
+	rec.ReplaceFaults(func(f record.Fault) bool { return !f.OutlastsStop() }, nil, time.Now())
 	if rec.BootID != proc.BootID() {
 		rec.BootNS = 0 // the machine was restarted, so the launch has to find its boot time again
 	}

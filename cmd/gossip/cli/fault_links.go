@@ -4,14 +4,17 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/model/settings"
 )
 
-// setLinks applies the link settings of the flags to the running network.
-func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64) error {
+// setLinks applies the link settings of the flags to the running network. If length is not 0, it clears them after
+// that time.
+func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64,
+	length time.Duration) error {
 	rec := network.Record()
 	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
 	given.Apply(n, nil)
@@ -28,27 +31,41 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 		return err
 	}
 
+	c.noteEach(notes...)
+	if length != 0 {
+		return network.SetLinksFor(ctx, length, n.Links, given.Names(), func(changed []record.Fault) {
+			c.announceFaults(network.Record(), changed...)
+		})
+	}
+
 	changed, setErr := network.SetLinks(ctx, n.Links, given.Names()...)
 	printErr := c.print(newFaultsResult(network.Record(), changed...))
 	if err := errors.Join(setErr, printErr); err != nil {
 		return err
 	}
 
-	c.noteEach(notes...)
 	c.noteLoss(network.Record())
-	setsLatency := func(f record.Fault) bool { return f.Latency != "" && !f.Over }
-	if rec.LatencyTable != nil && slices.ContainsFunc(changed, setsLatency) {
-		c.note("note: the latency applies only where the latency table has no time; " +
-			"gossip heal latency-table removes the table")
-	}
 	return nil
 }
 
 // noteLoss warns if the links lose packets and the protocol does not repair the losses.
 func (c *cli) noteLoss(rec record.Network) {
 	info := rec.ProtocolInfo()
-	if rec.Links().LosesPackets() && info.SpreadsMessages() && !info.RepairsLoss() {
+	losesPackets := rec.Links().LosesPackets() || slices.ContainsFunc(rec.Faults, record.Fault.LosesSomePackets)
+	if losesPackets && info.SpreadsMessages() && !info.RepairsLoss() {
 		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
 			"start the network with --protocol hybrid to avoid this", info.Name)
+	}
+}
+
+// noteUncovered names the link settings that apply again after some faults have ended.
+func (c *cli) noteUncovered(rec record.Network, changed []record.Fault) {
+	for _, ended := range changed {
+		if !ended.Over || !ended.IsLinkSetting() || !ended.IsInjected() {
+			continue
+		}
+		for _, f := range rec.SettingsOf(ended.Name) {
+			c.noteUnlessJSON("note: %s applies again; gossip heal %s clears that too", f.Quoted(), f.Name)
+		}
 	}
 }

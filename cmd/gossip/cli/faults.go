@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"math/rand/v2"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
 	"gossip/internal/files/nodename"
@@ -67,7 +69,7 @@ type faultOptions struct {
 func newFaultCommand(c *cli) *cobra.Command {
 	opts := faultOptions{seed: flags.Seed{Value: rand.Uint64N(randomSeedLimit)}}
 	cmd := &cobra.Command{
-		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
+		Use:   "fault ['FAULT'] [--latency DELAY] [--loss FRACTION] [--for TIME]",
 		Short: "Inject a fault into the running network",
 		Long: `
 Inject a fault into the running network: crash, restart or pause nodes, make them lie, or drop or corrupt
@@ -82,8 +84,8 @@ keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the te
 the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
 The flags for links, such as --latency and --loss, apply to all links.
-Each stays active until you set it again or clear it by name, as in gossip heal latency; a value
-of 0 also clears it. --for does not apply to them. A slow fault multiplies the latency, so it needs one.
+Each covers the value with which the network was started, until you clear it by name, as in gossip heal latency.
+Without a FAULT, --for clears them. A slow fault multiplies the latency, so it needs one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
@@ -101,12 +103,12 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 			if err != nil {
 				return err
 			}
-			return runFault(cmd.Context(), c, opts.links, plan, opts.seed.Value)
+			return runFault(cmd.Context(), c, opts, plan)
 		},
 	}
 
 	opts.links = settings.Bind(cmd.Flags(), settings.Fault)
-	cmd.Flags().DurationVar(&opts.length, "for", 0, "clear FAULT after this time, such as 10s")
+	cmd.Flags().DurationVar(&opts.length, "for", 0, "clear FAULT, or else the link settings, after this time, such as 10s")
 	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
 	return cmd
@@ -127,11 +129,14 @@ func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, er
 	}
 
 	phrase := strings.Join(args, " ")
+	if phrase == "" && linkFlags != nil {
+		if hasFor && o.length <= 0 {
+			return nil, problem.Usagef("--for must be positive, not %v", o.length).WithHint("use a time such as 10s")
+		}
+		return nil, nil
+	}
 	if hasFor {
 		phrase += " for " + o.length.String()
-	}
-	if phrase == "" && linkFlags != nil {
-		return nil, nil
 	}
 
 	f, err := withNodeNames(c, func(names nodename.Table) (fault.Fault, error) {
@@ -160,10 +165,7 @@ func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
 		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
 			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
 				strings.ReplaceAll(phrase, "'", `'\''`) + "'")
-	case hasFor && phrase == "" && linkFlags != nil:
-		return problem.Usagef("--for does not apply to link settings, which stay active until cleared").
-			WithHint("omit --for, and later run gossip heal " + strings.Join(linkFlags, " "))
-	case hasFor && phrase == "":
+	case hasFor && phrase == "" && linkFlags == nil:
 		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
 	case len(args) == 0 && linkFlags == nil:
 		return problem.Usagef("specify a fault, --latency or --loss").
@@ -173,7 +175,7 @@ func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
 }
 
 // runFault applies the given link settings, and then injects the faults of the plan on schedule.
-func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Plan, seed uint64) error {
+func runFault(ctx context.Context, c *cli, opts faultOptions, plan fault.Plan) error {
 	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.open()
 	if err != nil {
@@ -184,12 +186,26 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 
 	release := holdSignals() // an interrupted command must clear the faults that it has injected
 	defer release()
-	if given.Names() != nil {
-		if err := setLinks(ctx, c, network, given, seed); err != nil {
-			return err
-		}
+
+	seed := opts.seed.Value
+	if plan == nil {
+		return setLinks(ctx, c, network, opts.links, seed, opts.length)
 	}
 
+	if names := opts.links.Names(); names != nil {
+		if err := setLinks(ctx, c, network, opts.links, seed, 0); err != nil {
+			return err
+		}
+		if opts.length != 0 {
+			c.note("warning: --for clears only the fault; the link settings stay until you run gossip heal %s",
+				strings.Join(names, " "))
+		}
+	}
+	return injectPlan(ctx, c, network, plan, seed)
+}
+
+// injectPlan injects the faults of a plan on schedule.
+func injectPlan(ctx context.Context, c *cli, network *cluster.Network, plan fault.Plan, seed uint64) error {
 	timeline, err := network.Timeline(plan, seed)
 	if err != nil {
 		return err
@@ -203,11 +219,24 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 		c.noteHubs(network.Record())
 	}
 
-	return network.RunFaults(ctx, timeline, func(f record.Fault) {
-		// Ignore write errors here: the flush at the end of the command reports them.
-		_ = c.print(newFaultsResult(network.Record(), f))
-		_ = c.out.Flush()
+	var changes []record.Fault
+	err = network.RunFaults(ctx, timeline, func(f record.Fault) {
+		changes = append(changes, f)
+		c.announceFaults(network.Record(), f)
+		if f.LosesSomePackets() && !f.IsTimed && !f.Over {
+			c.noteLoss(network.Record())
+		}
 	})
+	repairErr := network.RepairLosses(context.WithoutCancel(ctx), changes)
+	return cmp.Or(err, repairErr)
+}
+
+// announceFaults prints faults that have just begun or ended.
+func (c *cli) announceFaults(rec record.Network, changed ...record.Fault) {
+	// Ignore write errors here: the flush at the end of the command reports them.
+	_ = c.print(newFaultsResult(rec, changed...))
+	_ = c.out.Flush()
+	c.noteUncovered(rec, changed)
 }
 
 func newFaultsCommand(c *cli) *cobra.Command {

@@ -3,13 +3,16 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/text"
+	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
+	"gossip/internal/model/fault"
 )
 
 func newHealCommand(c *cli) *cobra.Command {
@@ -19,7 +22,8 @@ func newHealCommand(c *cli) *cobra.Command {
 		Long: `
 Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
 faults lists the names. Without a NAME, all faults are cleared except the link settings, such as latency and loss.
-To clear those, name them explicitly.
+To clear those, name them explicitly. After an injected setting, the one with which the network was started
+applies again.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
@@ -38,8 +42,28 @@ To clear those, name them explicitly.
 				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
 			}
 			printErr := c.print(newFaultsResult(network.Record(), healed...))
+			c.noteUncovered(network.Record(), healed)
+			c.noteDeadWithoutFault(network)
 			return errors.Join(err, printErr)
 		},
+	}
+}
+
+// noteDeadWithoutFault names the dead nodes that heal does not restart, such as after kill -9.
+func (c *cli) noteDeadWithoutFault(network *cluster.Network) {
+	rec := network.Record()
+	var dead []int
+	var args []string
+	for _, id := range rec.IDs() {
+		if !network.Alive(id) && !rec.InFault(fault.Down, id) {
+			dead = append(dead, id)
+			args = append(args, strconv.Itoa(id))
+		}
+	}
+
+	if len(dead) > 0 {
+		c.note("note: %s dead, but not because of a fault; run gossip restart-node %s",
+			text.NodesAre(dead), strings.Join(args, " "))
 	}
 }
 

@@ -73,6 +73,15 @@ func (f Fault) Blocks() bool {
 	return f.Kind.Conduct().Forwarding() != gossip.Honest // the nodes drop or corrupt what they send
 }
 
+// LosesSomePackets reports whether the fault loses packets of the protocol at random. Unlike a cut, such a fault ends
+// without a reconciliation.
+func (f Fault) LosesSomePackets() bool {
+	return (f.Kind == fault.Lose && !f.IsOnUDP) || (f.Conditions.Loss > 0 && f.Conditions.Loss < 1)
+}
+
+// OutlastsStop reports whether the fault is still active after the network was stopped and resumed.
+func (f Fault) OutlastsStop() bool { return f.IsLinkSetting() && !f.IsTimed }
+
 // HidesNodes reports whether an active fault may prevent the starting nodes from reaching some other nodes.
 func (r *Network) HidesNodes(starting []int) bool {
 	isNotStarting := func(id int) bool { return !slices.Contains(starting, id) }
@@ -89,6 +98,8 @@ func (r *Network) HidesNodes(starting []int) bool {
 
 // ReplaceFaults ends the faults that isOver selects, and begins the given ones, each under a unique name. It returns
 // the faults that have ended, followed by the faults that have begun. isOver may be nil if the record has no faults.
+//
+// A link setting covers the active one of the same name until it ends.
 func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time.Time) (changed []Fault) {
 	for _, f := range r.Faults {
 		f.Over = isOver(f)
@@ -98,8 +109,12 @@ func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time
 		}
 	}
 	r.Faults = slices.DeleteFunc(r.Faults, isOver)
+	r.uncover(isOver)
 
 	for _, f := range begin {
+		if f.IsLinkSetting() {
+			r.cover(f.Name)
+		}
 		r.setData(f)
 		f.table, f.uploads = nil, nil
 		f.Name = r.unusedFaultName(f.Name)
@@ -110,6 +125,17 @@ func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time
 
 	r.adjustFormatToFaults()
 	return changed
+}
+
+// SelectFaults returns some of the active faults with their data, so that ReplaceFaults can begin them again.
+func (r *Network) SelectFaults(isSelected func(Fault) bool) (selected []Fault) {
+	for _, f := range r.Faults {
+		if isSelected(f) {
+			f.table, f.uploads = r.LatencyTable, r.Uploads // setData takes what belongs to the fault
+			selected = append(selected, f)
+		}
+	}
+	return selected
 }
 
 // unusedFaultName returns the first of kind, kind-2, kind-3 and so on that is not the name of an active fault.

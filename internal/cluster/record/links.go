@@ -16,6 +16,7 @@ import (
 // The record stores each link setting as a fault with the name of the setting, so that gossip heal can clear it. The
 // exception is the jitter, which belongs to the fault of the latency table.
 const (
+	latency       = "latency"
 	latencyTable  = "latency-table"
 	latencyJitter = "latency-jitter"
 	upload        = "upload"
@@ -87,6 +88,9 @@ func (r *Network) Links() link.Settings {
 	s := settings.ParseLinks(texts...)
 	s.Table = r.LatencyTable
 	s.Uploads = r.Uploads
+	if r.hasInjectedLatency() {
+		s.Table, s.Jitter = nil, link.Latency{}
+	}
 	return s
 }
 

@@ -85,6 +85,8 @@ type Network struct {
 	// The data of the faults latency-table and upload. Each field is nil unless its fault is active.
 	LatencyTable *link.Table   `json:"latency_table,omitempty"`
 	Uploads      *link.Uploads `json:"uploads,omitempty"`
+	// Covered has the link settings that apply again when an injected one of the same name ends, oldest first.
+	Covered []CoveredSetting `json:"covered,omitempty"`
 
 	// KeyFile is the path of the TLS key, which both ends of every connection must have. It is empty without TLS.
 	KeyFile string `json:"key_file,omitempty"`
@@ -172,6 +174,7 @@ func (r *Network) Clone() Network {
 	c.Nodes = slices.Clone(r.Nodes)
 	c.Params = maps.Clone(r.Params)
 	c.Faults = slices.Clone(r.Faults)
+	c.Covered = slices.Clone(r.Covered)
 	c.Hosts = slices.Clone(r.Hosts)
 	return c
 }
