@@ -16,7 +16,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/tag"
 	"gossip/internal/model/fault"
 	"gossip/topology"
 )
@@ -229,11 +228,7 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	next.NextID++
 	next.Nodes = append(next.Nodes,
 		record.Node{ID: id, Addr: ":" + strconv.Itoa(port), Group: record.NoGroup})
-	next.IncludeInFaults(id)
-	if err := next.SetTopics(id, o.Topics); err != nil {
-		return nil, err
-	}
-	if err := next.ChangeTags([]int{id}, tag.Change{Set: o.Tags}); err != nil {
+	if err := applyRules(next, id, o); err != nil {
 		return nil, err
 	}
 

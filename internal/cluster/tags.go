@@ -27,13 +27,14 @@ type TagsReport struct {
 	Unconfirmed []int `json:"unconfirmed,omitempty"`
 }
 
-// ChangeTags sets or removes tags of some nodes. ids must be ascending.
+// ChangeTags sets or removes tags of some nodes.
 //
 // A change without a TTL is recorded for all of the nodes or for none. Dead and paused nodes get it later.
 //
 // Tags with a TTL are only in the shared state. Setting or renewing them neither locks nor writes the record, unless
 // one of them replaces a recorded tag. Each node that replies gets the tags, and the error names the other nodes.
-func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (TagsReport, error) {
+func (n *Network) ChangeTags(ctx context.Context, target Target, c tag.Change) (TagsReport, error) {
+	ids := target.IDs
 	report := TagsReport{Nodes: ids, Changed: []int{}, Pending: []int{}}
 	for _, id := range ids {
 		if err := n.CheckNode(id); err != nil {
@@ -45,7 +46,7 @@ func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (Tags
 	replacesRecorded := func(id int) bool { return n.shouldReply(id) && n.recordsTag(id, c.Names()) }
 	switch {
 	case c.TTL == 0:
-		err = n.update(ctx, func() error { return n.recordTags(ctx, c, &report) })
+		err = n.update(ctx, func() error { return n.recordTags(ctx, target, c, &report) })
 	case slices.ContainsFunc(ids, replacesRecorded):
 		c.Recorded = true
 		err = n.update(ctx, func() error { return n.setExpiringTags(ctx, c, &report) })
@@ -65,9 +66,8 @@ func (n *Network) recordsTag(id int, names []string) bool {
 }
 
 // recordTags records a change without a TTL, and sends it to the nodes.
-func (n *Network) recordTags(ctx context.Context, c tag.Change, report *TagsReport) error {
-	ids := report.Nodes
-	next := n.record.Clone()
+func (n *Network) recordTags(ctx context.Context, target Target, c tag.Change, report *TagsReport) (err error) {
+	ids := target.IDs
 	if _, _, err := n.checkReplies(ctx, ids, allowDead); err != nil {
 		return err
 	}
@@ -76,8 +76,15 @@ func (n *Network) recordTags(ctx context.Context, c tag.Change, report *TagsRepo
 	if err := cmp.Or(refusals...); err != nil {
 		return nothingChanged(ctx, err)
 	}
+
+	next := n.record.Clone()
 	if err := next.ChangeTags(ids, c); err != nil {
 		return nothingChanged(ctx, err)
+	}
+	if target.IsAll {
+		if next.Rules.Tags, err = c.StartTags(next.Rules.Tags); err != nil {
+			return nothingChanged(ctx, problem.AsUsage(err))
+		}
 	}
 
 	for _, id := range ids {

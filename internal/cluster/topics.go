@@ -15,20 +15,21 @@ type TopicsReport struct {
 
 // Subscribe subscribes the given nodes to topics. If it fails for one node, it changes no node. Dead and paused nodes
 // get the change later.
-func (n *Network) Subscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
-	return n.changeTopics(ctx, ids, topics, func(old []string) []string { return slices.Concat(old, topics) })
+func (n *Network) Subscribe(ctx context.Context, target Target, topics []string) (TopicsReport, error) {
+	return n.changeTopics(ctx, target, topics, func(old []string) []string { return slices.Concat(old, topics) })
 }
 
 // Unsubscribe is the opposite of Subscribe. The nodes keep the messages that they have.
-func (n *Network) Unsubscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
-	return n.changeTopics(ctx, ids, topics, func(old []string) []string {
+func (n *Network) Unsubscribe(ctx context.Context, target Target, topics []string) (TopicsReport, error) {
+	return n.changeTopics(ctx, target, topics, func(old []string) []string {
 		return slices.DeleteFunc(old, func(topic string) bool { return slices.Contains(topics, topic) })
 	})
 }
 
 // changeTopics replaces the topics of each given node by the result of change. change adds or removes topics.
-func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
+func (n *Network) changeTopics(ctx context.Context, target Target, topics []string,
 	change func(old []string) []string) (TopicsReport, error) {
+	ids := target.IDs
 	report := TopicsReport{Topics: topics, Nodes: ids, Changed: []int{}}
 	err := n.update(ctx, func() (err error) {
 		if _, report.Dead, err = n.checkReplies(ctx, ids, allowDead); err != nil {
@@ -36,6 +37,11 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 		}
 
 		next := n.record.Clone()
+		if target.IsAll {
+			forAll := change(slices.Clone(next.Rules.Topics))
+			next.Rules.Topics = slices.Compact(slices.Sorted(slices.Values(forAll)))
+		}
+
 		for _, id := range ids {
 			at, _ := next.Position(id)
 			newTopics := change(next.Nodes[at].TopicList())

@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -70,6 +72,8 @@ The command returns when the links are up. If the protocol guarantees delivery, 
 messages that were sent before it joined: those without a topic, and those of its topics that its peers
 subscribe to.
 
+The new node gets what was set for all nodes: topics, tags, faults, --values, and a city or a region for its latency.
+
 The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
@@ -125,8 +129,19 @@ func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
 		c.noteRandomSeed(opts.Seed)
 	}
 	rec := network.Record()
-	if rec.LatencyTable != nil {
-		c.noteUnlessJSON("note: the latency table has no times for the new node, so --latency applies to its links")
-	}
+	c.noteMissingData(rec, report.Node.ID)
 	return c.print(newStartedNode(&rec, report.Node, report.Peers), rec)
+}
+
+// noteMissingData says what a new node gets in place of the data that files gave to the other nodes.
+func (c *cli) noteMissingData(rec record.Network, id int) {
+	if links := rec.Links(); links.Table != nil && !links.Table.Covers(id-1) {
+		latency := cmp.Or(links.Between, links.Latency).TextOrEmpty()
+		c.noteUnlessJSON("note: the latency table has no times for the new node, so its links have the latency %s",
+			cmp.Or(latency, "0s"))
+	}
+
+	if !rec.HasInput(id) && slices.ContainsFunc(rec.IDs(), rec.HasInput) {
+		c.note("note: the input of the new node is its ID; gossip set-input NUMBER --node %d changes it", id)
+	}
 }

@@ -69,3 +69,16 @@ func (c *cli) noteUncovered(rec record.Network, changed []record.Fault) {
 		}
 	}
 }
+
+// noteResumedFaults says what --resume has done with the faults that were active when the network ended.
+func (c *cli) noteResumedFaults(saved []record.Fault) {
+	for _, f := range saved {
+		switch {
+		case c.quiet:
+		case !f.OutlastsStop():
+			c.noteUnlessJSON("note: the fault %s has ended with the stop of the network", f.Quoted())
+		case f.IsInjected():
+			c.noteUnlessJSON("note: the injected %s is still active; gossip heal %s clears it", f.Quoted(), f.Name)
+		}
+	}
+}

@@ -107,10 +107,10 @@ func cutTag(arg string) (nodes, tag string) {
 // openAndChoose opens the network, and returns the nodes that an argument such as 3,7 or 30% selects, ascending.
 // isDrawn reports whether the seed took part in choosing them.
 func (c *cli) openAndChoose(ctx context.Context, nodes string, seed uint64) (
-	_ *cluster.Network, ids []int, isDrawn bool, _ error) {
+	_ *cluster.Network, target cluster.Target, isDrawn bool, _ error) {
 	network, err := c.open()
 	if err != nil {
-		return nil, nil, false, err
+		return nil, target, false, err
 	}
 
 	rec := network.Record()
@@ -119,13 +119,14 @@ func (c *cli) openAndChoose(ctx context.Context, nodes string, seed uint64) (
 		rec = network.Current(ctx).Record()
 	}
 
-	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), rec.Degree, seed); err != nil {
-		return nil, nil, false, problem.AsUsage(err)
+	ids, isDrawn, err := fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), rec.Degree, seed)
+	if err != nil {
+		return nil, target, false, problem.AsUsage(err)
 	}
 	if choice.AreHubs() {
 		c.noteHubs(rec)
 	}
-	return network, text.OrEmpty(ids), isDrawn, nil
+	return network, cluster.Target{IDs: text.OrEmpty(ids), IsAll: fault.MeansAll(nodes)}, isDrawn, nil
 }
 
 // noteHubs adds a note if the hubs of a running network may not be what the user expects.

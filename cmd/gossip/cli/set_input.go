@@ -10,10 +10,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/wire"
-	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
-	"gossip/internal/real/client"
 )
 
 type setInputResult struct {
@@ -69,10 +66,7 @@ func runSetInput(ctx context.Context, c *cli, node string, input float64) error 
 		}
 	}
 
-	set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
-		return to.SetInput(ctx, input)
-	}
-	if _, err := observe.Ask(ctx, network, id, set); err != nil {
+	if err := network.SetInput(ctx, id, input); err != nil {
 		return err
 	}
 	return c.print(setInputResult{Node: id, Input: input}, network.Record())

@@ -82,7 +82,8 @@ func addTagAction(c *cli, cmd *cobra.Command, noun string, completeRest complete
 
 NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
 '5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network; '10% hubs' and '5 hubs'
-are the nodes with the most peers. A change without a TTL is recorded, so it survives restarts, and a dead or
+are the nodes with the most peers, and all includes nodes that are added later.
+A change without a TTL is recorded, so it survives restarts, and a dead or
 paused node gets it when it comes back.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)
@@ -115,13 +116,13 @@ paused node gets it when it comes back.
 }
 
 func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, seed flags.Seed) error {
-	network, ids, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
+	network, target, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
 	if err != nil {
 		return err
 	}
 
 	rec := network.Record()
-	report, err := network.ChangeTags(ctx, ids, change)
+	report, err := network.ChangeTags(ctx, target, change)
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,7 +23,7 @@ func newStartNetworkCommand(c *cli) *cobra.Command {
 		SuggestFor: []string{"up", "create"},
 		Long: `
 Start a network in which each node is a separate process. TOPOLOGY and PARAM choose the graph, by default
-random-regular 3. These are the main kinds; gossip help topologies has all:
+random-regular with up to 3 peers per node. These are the main kinds; gossip help topologies has all:
 
   circular                 a ring
   random-regular [DEGREE]  every node has DEGREE random peers
@@ -145,11 +146,13 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 		return err
 	}
 
+	var savedFaults []record.Fault
 	network, damaged, err := stateDir.Resume(ctx, cluster.ResumeOptions{
 		StartOptions: opts.StartOptions,
 		MovePorts:    opts.network.IsGiven("ports-origin"),
 		SetAccess:    opts.network.IsGiven("open"),
 		Adjust: func(saved *record.Network) error {
+			savedFaults = slices.Clone(saved.Faults)
 			if err := opts.checkUnchanged(c, given, *saved); err != nil {
 				return err
 			}
@@ -164,6 +167,7 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
 		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
 	}
+	c.noteResumedFaults(savedFaults)
 	for _, d := range damaged {
 		c.noteDamage(d.Node, d.What)
 	}

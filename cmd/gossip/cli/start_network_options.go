@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"net"
 	"slices"
 
@@ -92,7 +91,7 @@ func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) 
 	}
 
 	o.passSettings()
-	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
+	if o.Topics, o.Rules.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
 		return plotFile, err
 	}
 	return plotFile, o.passTags()
@@ -141,7 +140,10 @@ func (o *startNetworkOptions) passSettings() {
 	o.DataSeed = o.Spec.Seed
 	o.OwnArgs = make(map[int][]string) // the arguments that differ between the nodes, by node ID
 	for i, value := range setup.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
-		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", value)}
+		o.OwnArgs[o.Graph.ID(i)] = []string{record.InputArg(value)}
+	}
+	if setup.Values.Uniform {
+		o.Rules.Inputs = &record.Range{Low: setup.Values.Low, High: setup.Values.High}
 	}
 }
 
@@ -159,6 +161,9 @@ func (o *startNetworkOptions) passTags() error {
 			if tags[id], err = tag.Add(tags[id], newTag); err != nil {
 				return invalidTagError(arg, err)
 			}
+		}
+		if fault.MeansAll(nodes) {
+			o.Rules.Tags, _ = tag.Add(o.Rules.Tags, newTag) // each node has accepted these tags, and perhaps more
 		}
 	}
 

@@ -18,7 +18,8 @@ const subscriberNodesHelp = `
 
 NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
 '5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network; '10% hubs' and '5 hubs'
-are the nodes with the most peers. The change is applied to all of the nodes or to none. It is recorded, so it
+are the nodes with the most peers, and all includes nodes that are added later.
+The change is applied to all of the nodes or to none. It is recorded, so it
 survives restarts, and a dead or paused node gets it when it comes back.
 
 `
@@ -73,7 +74,7 @@ func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string,
 		}
 	}
 
-	network, ids, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
+	network, target, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
 	if err != nil {
 		return err
 	}
@@ -84,7 +85,7 @@ func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string,
 		change = network.Subscribe
 	}
 	distinctTopics := slices.Compact(slices.Sorted(slices.Values(topics)))
-	report, err := change(ctx, ids, distinctTopics)
+	report, err := change(ctx, target, distinctTopics)
 	if err != nil {
 		return err
 	}

@@ -78,6 +78,8 @@ type Network struct {
 	// OwnArgs has additional arguments for individual nodes, by node ID. Clones of the record share the map, so
 	// ChangeTags replaces it instead of changing it.
 	OwnArgs map[int][]string `json:"own_args,omitempty"`
+	// Rules has what the user has set for all nodes, including those that are added later.
+	Rules Rules `json:"rules,omitzero"`
 
 	Nodes  []Node  `json:"nodes"`            // ascending by ID
 	Faults []Fault `json:"faults,omitempty"` // the active faults, in the order in which they began

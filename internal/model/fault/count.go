@@ -76,6 +76,12 @@ func parseCount(text string) (Nodes, bool) {
 	return Nodes{Which: Counted, Number: int(count), word: drawWord(words[1])}, err == nil
 }
 
+// MeansAll reports whether a text is the keyword for all nodes, which includes the nodes that are added later.
+func MeansAll(text string) bool {
+	nodes, err := parseNodes(text)
+	return err == nil && nodes.Which == All
+}
+
 // ParseDraw reads a percentage or a count, such as 10%, "5 nodes" or "10% hubs". It reports false for any other text,
 // and for the name of a node.
 func ParseDraw(text string, names nodename.Table) (Nodes, bool) {

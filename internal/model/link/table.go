@@ -23,9 +23,9 @@ type Table struct {
 const Gap time.Duration = -1
 
 // Between returns the latency from node index a to node index b, and whether the table has a latency for this pair.
-// The table does not cover nodes that were added later. t may be nil.
+// t may be nil.
 func (t *Table) Between(a, b int) (time.Duration, bool) {
-	if t == nil || max(a, b) >= t.nodes() {
+	if t == nil || !t.Covers(max(a, b)) {
 		return Gap, false
 	}
 
@@ -40,6 +40,9 @@ func (t *Table) Between(a, b int) (time.Duration, bool) {
 	}
 	return latency, latency != Gap
 }
+
+// Covers reports whether the table has a node index. It may lack the nodes that were added to a running network.
+func (t *Table) Covers(i int) bool { return i < t.nodes() }
 
 func (t *Table) nodes() int {
 	switch {

@@ -131,7 +131,7 @@ func TestAPeerThatCannotWriteItsJournalHoldsNothing(t *testing.T) {
 	nw.breakDisk(2)
 	assert.Equal(t, 1, nw.write(1, "set b 1"))
 	assert.Equal(t, "a=1 b=1", nw.keys(2))
-	_, handedOn := nw.nodes[1].node.drain(departure{})
+	handedOn := nw.nodes[1].node.drain(departure{}).HandedOn
 	assert.False(t, handedOn)
 }
 
@@ -141,7 +141,7 @@ func TestMessagesAreNotHandedToAPeerWithoutJournal(t *testing.T) {
 	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, durableIn(dir))
 	nw.breakDisk(2)
 	talk(t, nw.nodes[1].addr, "/NEW:1|hello\n")
-	_, handedOn := nw.nodes[1].node.drain(departure{})
+	handedOn := nw.nodes[1].node.drain(departure{}).HandedOn
 	assert.False(t, handedOn)
 }
 

@@ -73,12 +73,12 @@ func TestALeavingNodeHandsItsKeysOn(t *testing.T) {
 	nw.setConditions(2, 1, wire.Conditions{Loss: 1})
 	nw.restart(1, func(*Config) {})
 	nw.nodes[2].node.do(func(d *driver) { d.peer(1).setConditions(wire.Conditions{}) }) // no new link
-	_, handedOn := nw.nodes[2].node.drain(departure{})
+	handedOn := nw.nodes[2].node.drain(departure{}).HandedOn
 	require.True(t, handedOn)
 	nw.nodes[1].node.do(func(d *driver) { assert.Equal(t, "green", d.read("color").Value) })
 
 	nw.setConditions(1, 2, wire.Conditions{Separated: true})
-	_, handedOn = nw.nodes[1].node.drain(departure{})
+	handedOn = nw.nodes[1].node.drain(departure{}).HandedOn
 	assert.False(t, handedOn, "it has no peer to give them to")
 }
 
