@@ -169,6 +169,9 @@ func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	return true, openErr
 }
 
+// IsBeingChanged reports whether a command is changing the network now.
+func (n *Network) IsBeingChanged() bool { return n.dir.IsLocked() }
+
 // Dial connects to a node, and checks that the process that answers is the recorded node.
 func (n *Network) Dial(ctx context.Context, id int) (*client.Client, error) {
 	node, err := n.record.Node(id)
