@@ -50,7 +50,7 @@ func unwritableError(what string, reason error) error {
 // saveAndName is like saveFile, and then tells the user that the file was written. what names the content of the file,
 // such as "the plot".
 func (c *cli) saveAndName(what, path string, write func(io.Writer) error) error {
-	if err := saveFile(path, write); err != nil {
+	if err := saveFile(path, backup{what: what, warn: c.warnOnce}, write); err != nil {
 		return err
 	}
 	c.noteWritten(what, path)
@@ -66,7 +66,7 @@ func (c *cli) noteWritten(what, path string) {
 
 // saveFile writes a temporary file and renames it, so that path never holds a partial file. If path is not a regular
 // file, such as /dev/stdout, it is written in place.
-func saveFile(path string, write func(io.Writer) error) error {
+func saveFile(path string, previous backup, write func(io.Writer) error) error {
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 		file, err := os.OpenFile(path, os.O_WRONLY, 0)
 		if err != nil {
@@ -86,6 +86,10 @@ func saveFile(path string, write func(io.Writer) error) error {
 
 	const everybodyReads = 0o644
 	if err := os.Chmod(temp.Name(), everybodyReads); err != nil {
+		return err
+	}
+
+	if err := previous.prepare(path, temp.Name()); err != nil {
 		return err
 	}
 	return os.Rename(temp.Name(), path)

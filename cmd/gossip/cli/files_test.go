@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"io"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sys/unix"
 )
 
 // One Ctrl-C ends a command that waits for a pipe.
@@ -39,4 +41,22 @@ func TestInterruptedAtAPipe(t *testing.T) {
 	require.NoError(t, err)
 	defer writer.Close()
 	t.Run("nobody writes", wait)
+}
+
+func TestAnExportReplacesAnEarlierOne(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	if unix.Setxattr(dir, exportAttribute, []byte("probe"), 0) != nil {
+		t.Skip("the file system has no extended attributes")
+	}
+
+	path := filepath.Join(dir, "net.csv")
+	previous := backup{what: "the graph", warn: func(warning string) { t.Error(warning) }}
+	for _, content := range []string{"first", "second"} {
+		require.NoError(t, saveFile(path, previous, func(out io.Writer) error {
+			_, err := io.WriteString(out, content)
+			return err
+		}))
+	}
+	assert.NoFileExists(t, path+"~")
 }

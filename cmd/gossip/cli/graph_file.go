@@ -50,12 +50,12 @@ func newGraphFile(path string) (f graphFile, err error) {
 	return f, checkWritable("the plot", path)
 }
 
-// save draws or exports the graph of a network. o applies only to a drawing.
+// save draws or exports the graph of a network. Except for o.Warn, o applies only to a drawing.
 func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Options) error {
 	if f.path == "" {
 		return nil
 	}
-	return saveFile(f.path, func(w io.Writer) error {
+	return saveFile(f.path, backup{what: "the graph", warn: o.Warn}, func(w io.Writer) error {
 		switch {
 		case f.gzipped:
 			compressed := gzip.NewWriter(w)

@@ -57,6 +57,10 @@ the format:
 "start-network file" can read every edge list and graph data file again. Add .gz to the extension to compress
 such a file.
 
+An existing image is replaced, and so is an unedited export, which gossip recognizes by an extended
+attribute. Any other file is kept as FILE~, or as FILE.~2~ and so on if that name is taken.
+The flags --plot and --trace of other commands do the same.
+
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip plot
   gossip plot --message "Hello World" spread.pdf
