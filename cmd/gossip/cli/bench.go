@@ -46,7 +46,7 @@ far. A message that does not reach every node in time is not an error; it lowers
 If the network was started with --compress, the texts are random, and --entropy says how well they compress.
 
 Other traffic during the benchmark is included in the relays, bytes and CPU time. "bench CPU" is the CPU
-time that this command itself used. The messages remain stored in the network afterwards. Byzantine nodes are
+time that this command itself used. The messages remain stored in the network, marked as read. Byzantine nodes are
 left out of all figures, unless --from names one.
 
 ` + exitStatus(exitTimedOut, exitInconclusive, exitNotRunning, exitNoSuchNode),
@@ -118,7 +118,22 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given
 	if err := c.print(result, network.Record()); err != nil {
 		return err
 	}
+
+	c.noteRemainingMessages(plan.Size)
 	return ctx.Err() // an interrupted command has an exit code of its own
+}
+
+// noteRemainingMessages says what a benchmark with texts of this size leaves behind.
+func (c *cli) noteRemainingMessages(size int) {
+	if c.quiet {
+		return
+	}
+
+	state := "marked as read; gossip get-messages NODE unread omits them"
+	if size < filler.MinMarkedSize {
+		state = "and are too short to be marked as read"
+	}
+	c.noteUnlessJSON("note: the messages remain stored, %s", state)
 }
 
 // setLoad copies the settings of the load into the plan, and checks them against the running network.

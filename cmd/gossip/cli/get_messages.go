@@ -43,7 +43,8 @@ func newGetMessagesCommand(c *cli) *cobra.Command {
 		Long: `
 Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
 argument selects unread, read or all messages (the default). A message counts as unread until it has been
-shown once. With --topic, only the messages of that topic are shown and marked as read.
+fetched once, even if head cuts off the output, and is unread again after a restart of the node. With --topic,
+only the messages of that topic are shown and marked as read.
 
 Repeat -p to choose the paths, and -t to choose the timestamp format:
 

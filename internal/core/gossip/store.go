@@ -106,17 +106,6 @@ func (s *Store) From(position int) iter.Seq2[int, Record] {
 	}
 }
 
-// LenFrom returns the number of messages from a position on.
-func (s *Store) LenFrom(position int) (messages int) {
-	if s.Len() == s.end { // no gaps
-		return s.end - position
-	}
-	for range s.From(position) {
-		messages++
-	}
-	return messages
-}
-
 // At returns a copy of the record at a position, which must not be below Start. For a gap, it returns a zero Record.
 // Later Steps do not change the result.
 func (s *Store) At(i int) Record { return *s.record(i) }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -129,24 +128,13 @@ func (p Plan) due(number int) time.Duration {
 	return time.Duration(float64(number) / p.Rate * float64(time.Second))
 }
 
-// text returns the text of a message, which has p.Size bytes. Unless it is random, a text consists of a head that ends
-// in the message's number, and of padding. If the head is too long, the text has only the end of the head.
+// text returns the text of a message, which has p.Size bytes.
 func (p Plan) text(number int) string {
 	if p.isRandom {
 		const seed = 1
-		return filler.Text(seed, number, p.Size, p.Entropy)
+		return filler.WithBenchMark(filler.Text(seed, number, p.Size, p.Entropy))
 	}
-
-	const letters = "abcdefghijklmnopqrstuvwxyz0123456789"
-	head := fmt.Sprintf("bench %s %08d ", p.tag, number)
-	if missing := p.Size - len(head); missing >= 0 {
-		padding := strings.Repeat(letters, missing/len(letters)+1)
-		return head + padding[:missing]
-	}
-
-	head = strings.TrimSuffix(head, " ")
-	excess := max(len(head)-p.Size, 0)
-	return head[excess:]
+	return filler.BenchText(p.tag, number, p.Size)
 }
 
 func (p Plan) sizeText() string { return cmp.Or(p.SizeText, text.RoundSize(int64(p.Size))) }

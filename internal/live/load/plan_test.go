@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/model/filler"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -60,7 +61,7 @@ func TestSource(t *testing.T) {
 
 func TestBenchText(t *testing.T) {
 	for want, size := range map[string]int{
-		"bench mi0yk3 00000115 abcdefghijklmnopqrs": 41, "bench mi0yk3 00000115": 21, "115": 3,
+		"bench mi0yk3 00000115 abcdefghijklmnopqrs": 41, "~^bch mi0yk3 00000115": 21, "115": 3,
 	} {
 		m, more := Plan{Messages: 116, Size: size, tag: "mi0yk3"}.Source(time.Now(), 115, 1)(t.Context())
 		assert.True(t, more)
@@ -103,5 +104,18 @@ func TestBenchPlan(t *testing.T) {
 			got.tag = ""
 			assert.Equal(t, tt.want, got)
 		})
+	}
+}
+
+func TestNodesRecognizeTheTextsOfABenchmark(t *testing.T) {
+	for size := filler.MinMarkedSize; size < 100; size++ {
+		for _, isRandom := range []bool{false, true} {
+			text := Plan{Size: size, Entropy: 6, tag: "mi0yk3ab", isRandom: isRandom}.text(115)
+			assert.Len(t, text, size)
+			assert.True(t, filler.IsBench(text), text)
+		}
+	}
+	for _, text := range []string{"bench", "bench press", "bench run 20261231", "bench run 20261231 aborted"} {
+		assert.False(t, filler.IsBench(text), text)
 	}
 }

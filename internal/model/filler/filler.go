@@ -1,4 +1,4 @@
-// Package filler makes the texts of generated messages for networks that compress. The caller states the entropy of a
+// Package filler makes the texts of generated messages. For networks that compress, the caller states the entropy of a
 // text, because the entropy determines how much compression saves.
 //
 //	text := filler.Text(seed, number, 1024, filler.DefaultEntropy)

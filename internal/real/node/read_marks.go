@@ -4,17 +4,27 @@ import (
 	"maps"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/filler"
 )
 
 // readMarks record which messages clients have read. A copy of readMarks is a snapshot, because mark replaces the map
-// instead of changing it.
+// instead of changing it. The messages of gossip bench always count as read.
 type readMarks struct {
 	all     int            // all messages before this store position are read
 	byTopic map[string]int // for some topics, a higher position; all messages of the topic before it are read
+
+	counted unreadCount // the last result of countUnread; reset when a mark changes
+}
+
+// unreadCount lets a node count only the new messages each time that it is asked for its status.
+type unreadCount struct {
+	end       int // the store position up to which messages were counted
+	forgotten int // the number of messages that the store had forgotten by then
+	unread    int
 }
 
 func (r readMarks) isUnread(position int, m *gossip.Message) bool {
-	return position >= r.all && position >= r.byTopic[m.Topic]
+	return position >= r.all && position >= r.byTopic[m.Topic] && !filler.IsBench(m.Text)
 }
 
 // mark marks the stored messages of a topic as read. If topic is "", it marks all messages.
@@ -34,7 +44,7 @@ func (r *readMarks) mark(store *gossip.Store, topic string) {
 	isBeforeStore := func(_ string, position int) bool { return position <= store.Start() }
 	maps.DeleteFunc(marks, isBeforeStore) // such a mark covers only forgotten messages
 	marks[topic] = store.End()
-	r.byTopic = marks
+	*r = readMarks{all: r.all, byTopic: marks}
 }
 
 func (r readMarks) hasUnread(store *gossip.Store, topic string) bool {
@@ -46,14 +56,16 @@ func (r readMarks) hasUnread(store *gossip.Store, topic string) bool {
 	return false
 }
 
-func (r readMarks) countUnread(store *gossip.Store) (unread int) {
-	if len(r.byTopic) == 0 {
-		return store.LenFrom(r.all)
+func (r *readMarks) countUnread(store *gossip.Store) int {
+	if forgotten := store.End() - store.Len(); forgotten != r.counted.forgotten {
+		r.counted = unreadCount{forgotten: forgotten}
 	}
-	for i, record := range store.From(r.all) {
+
+	for i, record := range store.From(max(r.all, r.counted.end)) {
 		if r.isUnread(i, record.Message) {
-			unread++
+			r.counted.unread++
 		}
 	}
-	return unread
+	r.counted.end = store.End()
+	return r.counted.unread
 }
