@@ -15,6 +15,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
+	"gossip/internal/core/crdt"
+	"gossip/internal/core/wire"
 	"gossip/internal/live/load"
 	"gossip/internal/live/observe"
 	"gossip/internal/real/client"
@@ -206,4 +208,22 @@ func TestWaitShowsNoProgressInAFile(t *testing.T) {
 		assert.Equal(t, exitGoal, code)
 		assert.Regexp(t, `^error: reached only .*\nhint: .*\n$`, s.stderr.String())
 	}
+}
+
+func TestWritesContinueAfterARestart(t *testing.T) {
+	t.Parallel()
+	_, network := startSilent(t)
+	ctx := testenv.Patience(t)
+	opened, err := network.Reload()
+	require.NoError(t, err)
+	origin := load.Origin{Network: opened, Node: 1}
+
+	_, err = origin.Set(ctx, []crdt.Write{{Op: crdt.Set, Key: "a", Value: "1"}})
+	require.NoError(t, err)
+	_, err = network.RestartNode(ctx, 1)
+	require.NoError(t, err)
+
+	reply, err := origin.Set(ctx, []crdt.Write{{Op: crdt.Set, Key: "b", Value: "2"}})
+	require.NoError(t, err)
+	assert.Equal(t, wire.WriteReply{Node: 1, Writes: 1, Holders: 2}, reply)
 }

@@ -30,13 +30,13 @@ repairs losses less often than every 5s, the default is longer by that interval.
 If too few nodes have a path from NODE, --wait says so and exits with 3 at once. If a fault is the cause, and
 it has an end time or you give --timeout, the command warns and waits for the fault to end.
 
-TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With --relays R, each
-node may forward the message R times to each peer, so it arrives by R times as many paths.
+TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With protocol flood and
+--relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
 
 If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. A line that
 cannot be sent is reported with its line number; the other lines are still sent, and the exit code is 1.
-With --wait, a node counts as reached once it has all the messages. If no line arrives for 5 minutes, the
-node disconnects.
+With --wait, a node counts as reached once it has all the messages. The input may pause for any time, and
+restart-node neither loses nor repeats a line. If the node is dead or removed, the next line ends the command.
 
 With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts
 only them; see gossip help subscribe. NODE keeps the message even if it does not subscribe. If no live node
@@ -104,7 +104,7 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 
 	fs := cmd.Flags()
 	fs.VarP(flags.Int(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
-		"maximum number of times a node forwards the message to each peer, from 1 to 64")
+		"with flood, how many times a node may forward the message to each peer, from 1 to 64")
 	c.addTopicFlag(cmd, &opts.Topic, "send to the subscribers of this `topic` only")
 	fs.BoolVar(&opts.IsUrgent, "urgent", false, "overtake the ordinary messages that wait on busy links")
 	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
@@ -137,6 +137,8 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 		return err
 	}
 
+	c.noteIgnoredRelays(network.Record(), opts.Relays)
+
 	opts.Note = c.note
 	// The acceptance is printed at once, because the wait that follows may be long.
 	opts.Accepted = func(holders int) error {
@@ -158,6 +160,14 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 		return err
 	}
 	return publishErr
+}
+
+// noteIgnoredRelays warns if the protocol of the network has no use for the value of --relays.
+func (c *cli) noteIgnoredRelays(rec record.Network, relays int) {
+	if protocol := rec.ProtocolInfo(); relays > 1 && !protocol.RelaysDuplicates {
+		c.note("warning: --relays has no effect with protocol %s: the relay limit applies only to protocol flood",
+			protocol.Name)
+	}
 }
 
 // noteHolders warns if no peer has confirmed the data that a node has accepted. holders is the number of nodes that
@@ -189,6 +199,8 @@ func runSendLines(ctx context.Context, c *cli, to int, opts observe.PublishOptio
 	if err != nil {
 		return err
 	}
+
+	c.noteIgnoredRelays(network.Record(), opts.Relays)
 
 	l := &sendLines{c: c, name: c.page(network.Record()).Name(to)}
 	show := c.progress()

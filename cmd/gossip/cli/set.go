@@ -12,6 +12,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
+	"gossip/internal/live/load"
 	"gossip/internal/live/observe"
 	"gossip/internal/real/client"
 	"gossip/internal/real/spool"
@@ -28,7 +29,8 @@ instead be a counter (see gossip add) or a set (see gossip add-element).
 
 With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a
 value, which is the rest of the line; blank lines are skipped. All lines are checked before the first write,
-and then written in order. If a write fails, the error gives the line at which to continue.`,
+and then written in order, also across a restart of the node. If a write fails, the error gives the line at
+which to continue.`,
 		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
 	})
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -123,7 +125,11 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 	if err != nil {
 		return err
 	}
-	reply, err := sendWrites(ctx, network, id, []crdt.Write{w})
+
+	write := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
+		return to.Write(ctx, []crdt.Write{w})
+	}
+	reply, err := observe.Ask(ctx, network, id, write)
 	if err != nil {
 		return err
 	}
@@ -147,12 +153,13 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 	}
 
 	show := c.progress()
+	origin := load.Origin{Network: network, Node: id}
 	w := batchWriter{
 		// Each reply overwrites Holders. An empty input gets no reply, and must not cause the warning that no peer has
 		// confirmed the write. So Holders starts at 2: the node and a peer.
 		result: wire.WriteReply{Node: id, Holders: 2},
 		send: func(writes []crdt.Write) (wire.WriteReply, error) {
-			return sendWrites(ctx, network, id, writes)
+			return origin.Set(ctx, writes)
 		},
 		progress: func(applied int) {
 			show("%s of %s accepted", text.Thousands(applied), text.Count(total, "write"))
@@ -165,14 +172,6 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 		return err
 	}
 	return c.printWritten(network, w.result)
-}
-
-func sendWrites(ctx context.Context, network *cluster.Network, node int,
-	writes []crdt.Write) (wire.WriteReply, error) {
-	write := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
-		return to.Write(ctx, writes)
-	}
-	return observe.Ask(ctx, network, node, write)
 }
 
 type writeResult wire.WriteReply

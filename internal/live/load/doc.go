@@ -2,7 +2,8 @@
 // network performs.
 //
 //   - Run publishes messages at all nodes or at one, waits until they have arrived everywhere, and counts them.
-//   - Lines publishes the lines of an input at a node.
+//   - Lines publishes the lines of an input at a node, and continues after a restart of the node.
+//   - Origin does the same for writes to the shared state.
 //   - Stream publishes messages at a node over one connection; Run and Lines use it.
 //
 // The nodes are not queried while they work: each node records when messages arrive, and reports the times

@@ -60,12 +60,11 @@ type LineOptions struct {
 // o.Wait, when enough nodes have the messages. If the node cannot be reached, Sent.Node is 0.
 func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int,
 	o LineOptions) (Sent, error) {
-	origin, waiter, err := observe.OpenOrigin(ctx, network, node,
+	first, waiter, err := observe.OpenOrigin(ctx, network, node,
 		observe.OriginOptions{Topic: o.Topic, IsUrgent: o.IsUrgent, Wait: o.Wait, Note: o.Note})
 	if err != nil {
 		return Sent{}, err
 	}
-	defer origin.Close()
 	defer waiter.Close()
 
 	reading, stop := context.WithCancel(ctx)
@@ -75,8 +74,9 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 		begun:       time.Now(),
 		sent:        Sent{Node: node, Topic: o.Topic, IsUrgent: o.IsUrgent},
 	}
-	s.stream = Stream{Window: lineWindow, ReplyTimeout: observe.Timeout, Answered: s.noteReply}
-	streamErr := s.stream.Run(ctx, origin, s.read(reading, in))
+	origin := Origin{Network: network, Node: node, pid: first.Identity().PID}
+	s.sender = resender{redial: origin.redial, answered: s.noteReply}
+	streamErr := s.sender.run(ctx, first, s.read(reading, in))
 	endErr := s.endError(ctx, streamErr)
 
 	sent := s.sent
@@ -88,7 +88,13 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 		return sent, endErr
 	}
 
-	sent.Spread, err = sent.Wait(ctx, waiter, origin)
+	last, err := origin.redial(ctx)
+	if err != nil {
+		return sent, fmt.Errorf("query the messages that node %d accepted: %w", node, err)
+	}
+	defer last.Close()
+
+	sent.Spread, err = sent.Wait(ctx, waiter, last)
 	return sent, err
 }
 
@@ -117,7 +123,7 @@ func (s Sent) Wait(ctx context.Context, w *observe.Waiter, origin *client.Client
 // lineStream publishes the lines of an input.
 type lineStream struct {
 	LineOptions
-	stream  Stream
+	sender  resender
 	readErr error // why reading ended; io.EOF at the end of the input
 
 	mu         sync.Mutex // held while a callback of LineOptions runs
@@ -127,16 +133,16 @@ type lineStream struct {
 }
 
 // endError returns why the stream ended early, or nil if all lines were read and answered. err is the result of
-// Stream.Run.
+// resender.run.
 func (s *lineStream) endError(ctx context.Context, err error) error {
 	node := s.sent.Node
 	accepted := text.CountWere(s.sent.Accepted, "message") + " accepted"
 	perhapsMore := ""
-	if unanswered := s.stream.Unanswered(); unanswered > 0 {
-		perhapsMore = fmt.Sprintf(", and up to %s more may have been", text.Thousands(unanswered))
+	if s.sender.uncertain > 0 {
+		perhapsMore = fmt.Sprintf(", and up to %s more may have been", text.Thousands(s.sender.uncertain))
 	}
 	if errors.Is(err, errNoReply) {
-		err = fmt.Errorf("%w within %v: %w", err, s.stream.ReplyTimeout, context.DeadlineExceeded)
+		err = fmt.Errorf("%w within %v: %w", err, observe.Timeout, context.DeadlineExceeded)
 	}
 
 	switch {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"gossip/internal/core/wire"
@@ -35,7 +36,10 @@ func (c *Client) PublishStream(ctx context.Context, requests <-chan PublishReque
 	go func() {
 		err := c.writeRequests(ctx, requests, pending)
 		close(pending)
-		if err != nil {
+
+		// A node may have sent replies before it closed the connection, and they say which requests it has accepted.
+		_, wasClosed := errors.AsType[*ClosedError](err)
+		if err != nil && !wasClosed {
 			cancel() // no more replies will come
 		}
 		writerDone <- err
@@ -88,16 +92,36 @@ func (c *Client) writeRequests(ctx context.Context, requests <-chan PublishReque
 		if err == nil && (len(requests) == 0 || len(pending) == cap(pending)) {
 			err = out.Flush()
 		}
-		if err != nil {
+		if err != nil && !closedByNode(err) {
 			return c.explain(ctx, err)
 		}
 
 		select {
-		case pending <- request:
+		case pending <- request: // also if the node has closed the connection, so that its reason is read
 		case <-ctx.Done():
 			return ctx.Err()
 		}
+		if err != nil {
+			return &ClosedError{Node: c.identity.Node, Addr: c.conn.RemoteAddr().String()}
+		}
 	}
+}
+
+// NeedsNewConnection reports whether a node has refused a message or a write only because it is stopping, or is closing
+// an idle connection. It then accepts none of the later ones on that connection either.
+func NeedsNewConnection(err error) bool {
+	refusal, isRefusal := errors.AsType[*RemoteError](err)
+	if !isRefusal {
+		return false
+	}
+
+	reason := refusal.Text
+	if refusal.Write != nil {
+		reason = refusal.Write.Reason.Error()
+	}
+	return strings.HasSuffix(reason, " is stopping") ||
+		strings.HasPrefix(reason, "timeout: no complete line") ||
+		strings.HasPrefix(reason, "too many connections")
 }
 
 // Await returns when the node holds the wanted messages, or when the timeout in the request has expired.
