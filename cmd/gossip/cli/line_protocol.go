@@ -18,7 +18,9 @@ Each node is a TCP server, by default on port 7000 plus its ID. Send it one line
   /RELAY ["hi_1", [2]]    pass on the message hi_1 as if from peer 2; no reply
 
 Letter case does not matter in verbs and filters, a colon may replace the first space, and a line may end in CRLF.
-/HELP lists all verbs with examples. A connection carries one request, or any number after /OPEN.
+/HELP lists all verbs with examples. A connection carries one request, or any number after /OPEN:
+
+  printf '/OPEN\n/NEW a\n/NEW b\n' | nc -w 1 localhost 7001
 
 Nodes serve only you and root. Where the system cannot identify callers, as on macOS, they require TLS with the
 network's key; there, nc and telnet need a network that was started with --open.`, nil)

@@ -131,6 +131,14 @@ func (r *Reader) Wait() error {
 	return r.fill()
 }
 
+// Rest returns the input that follows the last line, or nothing after an error. Line must not be called afterwards.
+func (r *Reader) Rest() io.Reader {
+	if r.err != nil {
+		return bytes.NewReader(nil)
+	}
+	return io.MultiReader(bytes.NewReader(r.buf[r.start:r.end]), r.stream)
+}
+
 // Exempt removes the Reader from its budget, so that a link to a peer still works when clients have used up the budget.
 func (r *Reader) Exempt() {
 	r.releaseBudget()

@@ -27,7 +27,8 @@ type connection struct {
 	// called more than once.
 	unblockAdmit func()
 
-	accepted []gossip.Packet // the published messages whose replies are pending
+	accepted     []gossip.Packet // the published messages whose replies are pending
+	hasPublished bool            // the node has accepted a message on this connection
 
 	// silentSince is when the node began to wait for the client, in Unix nanoseconds. It is 0 while the node works
 	// on a request.

@@ -43,6 +43,7 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufi
 		return refusal
 	}
 
+	c.hasPublished = true
 	c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
 	return nil
 }

@@ -22,6 +22,10 @@ const (
 	persistentReplyBuffer = 16 << 10
 )
 
+// stopLinger is how long a stopping node waits for a client that has published to close its connection. The client
+// needs the last replies to know which messages to send again.
+const stopLinger = 250 * time.Millisecond
+
 // serve handles a connection: one request and its reply, or any number of them after /OPEN.
 func (n *Node) serve(c *connection) {
 	defer c.Close()
@@ -42,7 +46,7 @@ func (n *Node) serve(c *connection) {
 	// A published message must be counted in Node.requests before c.unblockAdmit is called. publishOneShot does both.
 	if r.verb == wire.VerbNew || r.verb == wire.VerbPost {
 		err = n.publishOneShot(c, r, out)
-		n.hangUp(c, in, out, err)
+		n.endOneShot(c, in, out, err)
 		return
 	}
 
@@ -52,7 +56,7 @@ func (n *Node) serve(c *connection) {
 		n.hangUp(c, in, out, err)
 	case r.verb != wire.VerbOpen:
 		err = n.handle(c, r, nil, out)
-		n.hangUp(c, in, out, err)
+		n.endOneShot(c, in, out, err)
 	case isTerminated:
 		n.keepOpen(c, in, out, r, cancelFinish)
 	default:
@@ -214,32 +218,31 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 }
 
 // hangUp ends a connection. It sends the error, if there is one, and then reads until the client closes its
-// side, because closing a connection with unread input would discard the reply in transit.
-func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err error) {
+// side, because closing a connection with unread input would discard the reply in transit. It reports whether it
+// has discarded any text in this way.
+func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err error) (hasLateText bool) {
 	if err == errDisconnected {
-		return
+		return false
 	}
 
 	n.acknowledge(c, out)
 	if err != nil {
 		replyError(out, err)
 	}
-	if out.Flush() != nil {
-		return
-	}
-	if c.evicted.Load() || n.ctx.Err() != nil {
-		return
+	if out.Flush() != nil || c.evicted.Load() {
+		return false
 	}
 
 	in.Release()
-	c.silentSince.Store(time.Now().UnixNano()) // set before CloseWrite lets the client see the end of the reply
+	n.expectInput(c, n.cfg.RequestTimeout) // before CloseWrite lets the client see the end of the reply
+	if n.ctx.Err() != nil && c.hasPublished {
+		_ = c.SetReadDeadline(time.Now().Add(stopLinger))
+	}
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
 		_ = half.CloseWrite()
 	}
 
-	// This deadline may overwrite one that c.finish or c.evict has just set, so check for both again before reading.
-	_ = c.SetReadDeadline(time.Now().Add(n.cfg.RequestTimeout))
-	if n.ctx.Err() == nil && !c.evicted.Load() {
-		_, _ = io.Copy(io.Discard, c.Conn)
-	}
+	hasLateText = hasText(c.Conn)
+	_, _ = io.Copy(io.Discard, c.Conn)
+	return hasLateText
 }
