@@ -19,6 +19,7 @@ func TestGolden(t *testing.T) {
 	}{
 		{Spec{Kind: Circular, N: 16}, 16, 0xb0e6d3e914bed235},
 		{Spec{Kind: Random, N: 16, Seed: 7}, 24, 0xa13996d1fdfbd395},
+		{Spec{Kind: Random, N: 17, Seed: 7}, 25, 0x39168f3f6adf1815},
 		{Spec{Kind: Random, N: 1000, Seed: 1}, 1500, 0x4290e07ef5c483b0},
 		{Spec{Kind: Random, N: 1000, Values: values("degree", 2), Seed: 1}, 1000, 0xc584ca0c0c9e23b1},
 		{Spec{Kind: Random, N: 100, Values: values("degree", 40), Seed: 1}, 2000, 0x12b98f8a9b62bb35},

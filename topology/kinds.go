@@ -47,7 +47,7 @@ type Param struct {
 	Bounds  string    // the valid values, in words
 
 	min, max   float64             // the bounds that hold for any number of nodes; unused for a Path
-	defaultFor func(n int) float64 // returns the default for n nodes
+	defaultFor func(n int) float64 // returns the default for n nodes, or NaN if the parameter stays unset
 }
 
 // Positional reports whether the parameter follows the kind's name instead of having a flag.

@@ -23,13 +23,18 @@ import (
 // complement of a random graph of degree n-1-d. For d = n-1, it is the complete graph.
 //
 // The degree d must be below n, and n·d must be even. Degree 1 needs n = 2, and degree 0 needs n = 1.
+//
+// Without a degree, every n works. The degree is then 3, or n-1 for fewer than 4 nodes. For an odd n from 5, node n is
+// inserted into a random edge of a 3-regular graph of the other nodes, and so has two neighbors. That graph is not
+// regular, so its resolved spec has no degree.
 const Random = "random"
 
 func randomKind() Kind {
 	return Kind{
 		Name:    Random,
 		Summary: "a random regular graph: every node has the same number of random neighbors",
-		Nodes:   "more than the degree, and an even number if the degree is odd",
+		Nodes: "any number if the degree is omitted (with 5, 7, 9 and so on, one node has two neighbors); " +
+			"otherwise more than the degree, and an even number if the degree is odd",
 		Params: []Param{{
 			Name:       "degree",
 			Type:       Int,
@@ -38,12 +43,12 @@ func randomKind() Kind {
 			Bounds:     "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
 			min:        0,
 			max:        MaxNodes - 1,
-			defaultFor: constant(3),
+			defaultFor: defaultDegree,
 		}},
 		Random:   true,
 		aliases:  []string{"regular", "random-regular", "k-regular"},
 		check:    checkRandom,
-		edges:    func(s Spec) float64 { return float64(s.N) * s.float("degree") / 2 },
+		edges:    randomEdges,
 		generate: generateRandom,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
 			higherDegree := min(s.float("degree")+2, float64(s.N-1)) // a step of 2 keeps n·d even
@@ -54,6 +59,10 @@ func randomKind() Kind {
 }
 
 func checkRandom(s Spec) *ParamError {
+	if isNearlyRegular(s) {
+		return nil
+	}
+
 	n, d := s.N, s.int("degree")
 	degree := func(d int) change { return set("degree", float64(d)) }
 	nodes := func(n int) change { return set(nodesParam, float64(n)) }
@@ -75,8 +84,22 @@ func checkRandom(s Spec) *ParamError {
 	return nil
 }
 
+func randomEdges(s Spec) float64 {
+	if isNearlyRegular(s) {
+		return float64(s.N*usualDegree-1) / 2
+	}
+	return float64(s.N) * s.float("degree") / 2
+}
+
 func generateRandom(s Spec, rng *randomSource) (*Graph, error) {
-	n, degree := s.N, s.int("degree")
+	if isNearlyRegular(s) {
+		return drawNearlyRegular(s.N, rng)
+	}
+	return generateRegular(s.N, s.int("degree"), rng)
+}
+
+// generateRegular is like drawRegular, but has faster methods for a cycle and for dense graphs.
+func generateRegular(n, degree int, rng *randomSource) (*Graph, error) {
 	switch {
 	case degree == n-1:
 		return completeGraph(n), nil

@@ -19,7 +19,15 @@ func shapes() map[string]func(t require.TestingT, s Spec, g *Graph) {
 			sameEdges(t, g, func(a, b int) bool { return b == a+1 || a == 1 && b == s.N })
 		},
 		Random: func(t require.TestingT, s Spec, g *Graph) {
-			regular(t, g, s.int("degree"))
+			if !isNearlyRegular(s) {
+				regular(t, g, s.int("degree"))
+				return
+			}
+
+			for i := range s.N - 1 {
+				require.Equal(t, 3, g.Degree(i), "node %d", i+1)
+			}
+			require.Equal(t, 2, g.Degree(s.N-1))
 		},
 		PowerLaw: func(t require.TestingT, s Spec, g *Graph) {
 			m := s.int("edges")

@@ -35,6 +35,8 @@ type Spec struct {
 
 // Resolved checks every bound and returns the spec with all defaults filled in. It generates nothing and
 // reads no file. The error is an [*UnknownKindError] or a [*ParamError].
+//
+// The degree of [Random] stays unset if the default graph is not regular.
 func (s Spec) Resolved() (Spec, error) {
 	_, resolved, err := s.resolve()
 	return resolved, err
@@ -167,7 +169,11 @@ func (s Spec) checkValues(kind Kind) (Spec, *ParamError) {
 	}
 	for _, p := range kind.Params {
 		if _, given := resolved.Values[p.Name]; !given {
-			resolved.Values[p.Name] = p.defaultFor(s.N)
+			value := p.defaultFor(s.N)
+			if math.IsNaN(value) {
+				continue
+			}
+			resolved.Values[p.Name] = value
 		}
 		if bad := p.checkValue(resolved.Values[p.Name]); bad != nil {
 			return resolved, bad

@@ -85,8 +85,8 @@ func TestBounds(t *testing.T) {
 			"use degree 4 or 6, or a network of 8 or 10 nodes"},
 		"degree n": {Spec{Kind: Random, N: 16, Values: values("degree", 16)},
 			"random: degree 16: must be below the number of nodes, 16", "use degree 15, or a network of 17 nodes"},
-		"default degree": {Spec{Kind: Random, N: 3},
-			"random: degree 3 (the default): must be below the number of nodes, 3",
+		"degree 3 with 3 nodes": {Spec{Kind: Random, N: 3, Values: values("degree", 3)},
+			"random: degree 3: must be below the number of nodes, 3",
 			"use degree 2, or a network of 4 nodes"},
 		"negative degree": {Spec{Kind: Random, N: 16, Values: values("degree", -3)},
 			"random: degree -3: must be at least 0", "use degree 2"},
@@ -242,7 +242,7 @@ func TestEstimateEdges(t *testing.T) {
 			assert.Equal(t, test.want, got)
 		})
 	}
-	_, err := EstimateEdges(Spec{Kind: Random, N: 9})
+	_, err := EstimateEdges(Spec{Kind: Random, N: 9, Values: values("degree", 3)})
 	assert.ErrorContains(t, err, "27 is odd")
 	_, err = EstimateEdges(Spec{Kind: "nonsense", N: 9})
 	assert.ErrorContains(t, err, "there is no topology")

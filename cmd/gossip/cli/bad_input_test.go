@@ -192,8 +192,6 @@ func ofTopologies() []badLine {
 			`did you mean "random"?`},
 		{"odd product", []string{"start-network", "random", "3", "-n", "15"}, "must be even",
 			"14 or 16 nodes"},
-		{"odd number without a kind", []string{"start-network", "-n", "15"}, "must be even",
-			"the default topology is random 3; choose another, like full"},
 		{"degree too large", []string{"start-network", "random", "16"}, "16", "use degree"},
 		{"degree not a number", []string{"start-network", "random", "x"}, `not "x"`, "degree"},
 		{"a parameter too many", []string{"start-network", "random", "3", "4"}, `but also got "4"`,

@@ -33,7 +33,8 @@ func newCompareCommand(c *cli) *cobra.Command {
 		Long: `
 Run the same topology, protocol and messages once with real processes and 100 times in the simulator, and
 compare the metrics (see gossip help simulate-metrics). TOPOLOGY and PARAM choose the graph; the default is
-random 3, unless the protocol is designed for more peers. The real network is temporary, and is stopped afterwards.
+random-regular, with up to 3 peers per node unless the protocol is designed for more.
+The real network is temporary, and is stopped afterwards.
 
 A deterministic metric, one that depends only on the graph and the protocol, must be equal on both sides. If
 it is not, it is marked DIFFERENT and the exit code is 3. Every other metric is marked as inside or outside

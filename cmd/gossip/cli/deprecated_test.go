@@ -121,21 +121,6 @@ func TestCompareReportsNodesThatDidNotConverge(t *testing.T) {
 	assert.Contains(t, field(t, stdout, "must.0.differences.1"), "real: node 2 estimates ")
 }
 
-func TestSimulateFallsBackToFull(t *testing.T) {
-	t.Parallel()
-	simulate := func(words string) []string { return strings.Fields("simulate --runs 1 --seed 1 " + words) }
-	for _, sizes := range []string{"1", "2", "3", "15", "10,15"} {
-		code, stdout, stderr := execute(t, simulate("-o json -n "+sizes)...)
-		require.Equal(t, exitDone, code, stderr)
-		assert.Equal(t, succeed(t, simulate("full -o json -n "+sizes)...), stdout, sizes)
-		assert.Contains(t, stderr, "note: using the topology full, because the default, random 3, is impossible")
-	}
-	_, stdout, stderr := execute(t, simulate("-o json -n 4,16")...)
-	assert.Equal(t, "random,random", field(t, stdout, "points.*.params.topology"))
-	assert.Empty(t, stderr)
-	assert.Equal(t, "topology=full", field(t, succeed(t, simulate("-n 15 --shard 1/2")...), "settings.0"))
-}
-
 func TestScenariosTakeTablesInAllForms(t *testing.T) {
 	t.Parallel()
 	const head = "topology = \"line\"\nnum-nodes = 4\nruns = 1\nprotocol = \"antientropy\"\nsynchronous = true\n"

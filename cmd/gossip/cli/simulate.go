@@ -30,15 +30,14 @@ func newSimulateCommand(c *cli) *cobra.Command {
 		Short: "Simulate a network of any size and report metrics",
 		Long: `
 Simulate a gossip network several times, and print means with 95% confidence intervals. TOPOLOGY is
-random-regular 3 by default; gossip help topologies lists the others. To compare values of a setting, give it a list
+random-regular by default; gossip help topologies lists the others. To compare values of a setting, give it a list
 (100,1000) or a range (1..5, or 0..50%:10% with a step).
 
 The simulator runs the same protocol code as real nodes, in virtual time. gossip help simulate-metrics defines the
 metrics.
 
-With --synchronous, the default topology is the complete graph (full). The same holds if a number of nodes is odd or
-less than 4, which random-regular 3 does not allow. If a protocol
-is designed for more peers, the default has that many.
+The default topology gives each node up to 3 peers. If a protocol is designed for more peers, the default has that many.
+With --synchronous, it is the complete graph (full).
 
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 

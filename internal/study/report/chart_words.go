@@ -213,7 +213,8 @@ func (r *Report) subtitleWith(faults []string) string {
 	for _, s := range r.listedSettings() {
 		isGivenFlag := s.IsTopologyFlag() && r.design.Scenario.IsGiven(strings.ReplaceAll(s.Name, "_", "-"))
 		isOfSweptTopology := s.Owner == "topology" && r.design.Sweeps("topology") && !isGivenFlag
-		if r.design.Sweeps(s.Name) || isOfSweptTopology {
+		dependsOnSize := s.Owner == "topology" && r.followsSweep(s)
+		if r.design.Sweeps(s.Name) || isOfSweptTopology || dependsOnSize {
 			continue
 		}
 		switch {

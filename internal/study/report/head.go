@@ -160,7 +160,11 @@ func (r *Report) followsSweep(s scenario.Setting) bool {
 	hasOtherValue := func(other scenario.Setting) bool {
 		return other.Name == s.Name && other.Value.Text != s.Value.Text
 	}
-	differs := func(p scenario.Point) bool { return slices.ContainsFunc(p.Settings, hasOtherValue) }
+	isOfFixedTopology := s.Owner == "topology" && !r.design.Sweeps("topology")
+	differs := func(p scenario.Point) bool {
+		isUnset := isOfFixedTopology && !hasSetting(p.Settings, s.Name) // see topology.Random
+		return isUnset || slices.ContainsFunc(p.Settings, hasOtherValue)
+	}
 	return s.Owner != "" && r.design.AnyPoint(differs)
 }
 

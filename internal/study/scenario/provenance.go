@@ -150,12 +150,7 @@ func (w *Sweep) repeatingFlags(runs int) []string {
 	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), isSetByPreset)
 
 	if len(s.Topology) == 0 { // write out the default topology, such as "random 3"
-		args := first.Values[topologyKey].Text
-		for _, setting := range first.Settings {
-			if setting.Owner == "topology" {
-				args += " " + setting.Value.Text
-			}
-		}
+		args := s.spellWithParam(first.Values[topologyKey].Text)
 		flags = slices.Insert(flags, 0, topologyKey+"="+args)
 	}
 

@@ -83,9 +83,6 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 		return nil, err
 	}
 	topologyNote := s.useUsualDegree()
-	if topologyNote == "" {
-		topologyNote = s.fallBackToFull()
-	}
 
 	// Call GivenFlags first, because s.axes replaces the typed names of parameters with their full names.
 	given := s.GivenFlags()

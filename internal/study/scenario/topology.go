@@ -95,16 +95,6 @@ func newTopologyAxis(list string, spell func(string) string) (Axis, error) {
 	return axis, nil
 }
 
-// topologyError turns an error about a topology into a usage error; nil stays nil. If args is empty, the hint also says
-// what the default topology is.
-func topologyError(err error, args []string) error {
-	if err != nil && len(args) == 0 {
-		err = problem.WithHint(err,
-			problem.HintOf(err)+"\nthe default topology is random 3; choose another, like full")
-	}
-	return problem.AsUsage(err)
-}
-
 // explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the user probably meant an
 // argument as something else: a number of nodes, the value of a switch, a file, a part of a fault, or another topology
 // to compare. It returns nil for nil.
@@ -252,7 +242,7 @@ func (s *Scenario) resolveTopology(setup *Setup, values Combination) error {
 	}
 
 	setup.Topology, err = spec.Resolved()
-	return topologyError(err, s.Topology)
+	return problem.AsUsage(err)
 }
 
 // setTopology gives a setup its topology, and reads the topology file if there is one.

@@ -134,7 +134,7 @@ func (s *Scenario) spellWithParam(entry string) string {
 }
 
 // defaultArgument returns the default of the positional parameter of a topology. It returns "" if there is no such
-// parameter, or if its default differs between the numbers of nodes.
+// parameter, or if the numbers of nodes have no common default.
 func (s *Scenario) defaultArgument(name string) string {
 	kind, _ := topology.Lookup(name) // an unknown kind has no parameters
 	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
@@ -148,7 +148,12 @@ func (s *Scenario) defaultArgument(name string) string {
 		if err != nil {
 			return "" // resolveTopology reports the error
 		}
-		defaults = appendNew(defaults, settings.Decimal.Format(spec.Values[kind.Params[i].Name]))
+
+		value, hasDefault := spec.Values[kind.Params[i].Name]
+		if !hasDefault {
+			return ""
+		}
+		defaults = appendNew(defaults, settings.Decimal.Format(value))
 	}
 
 	if len(defaults) != 1 {
