@@ -54,17 +54,19 @@ func startInThePage(p tab) {
 	expectCommand(p, "#start-command", "start-network -n 16 --protocol flood --ports-origin 0")
 	p.checkAccessibility()
 
-	p.clickAt(p.pointIn("#start [name=nodes]", 0.01))
-	expectText(p, "#process-count", "4 processes")
+	p.slide("#start [name=nodes]", 0)
+	expectText(p, "#process-count", "1 process")
+	p.slide("#start [name=nodes]", 4.0/63)
+	expectText(p, "#process-count", "5 processes")
 	p.pick("#start [name=protocol]", "plumtree")
 	p.pick("#start [name=membership]", "sampling") // over which plumtree cannot run
-	expectCommand(p, "#start-command", "start-network -n 4 --protocol hybrid --membership sampling --ports-origin 0")
+	expectCommand(p, "#start-command", "start-network -n 5 --protocol hybrid --membership sampling --ports-origin 0")
 	assert.True(p, value[bool](p, "[...start.protocol].find(({ text }) => text === 'plumtree').disabled"))
 	_, err := p.options.StateDir.Open(p.options.Network)
 	assert.Error(p, err, "a URL starts no network")
 
 	p.click("#start-network")
-	expectText(p, "#nodes", "4 nodes running")
+	expectText(p, "#nodes", "5 nodes running")
 	expectText(p, "#network-about", "Protocol hybrid, membership sampling.")
 }
 

@@ -26,7 +26,7 @@ func field(name string) string { return "[id='field-" + name + "']" }
 // useSettings operates the controls of a simulation. It leaves two sides.
 func useSettings(p tab) {
 	p.pick(field("topology"), "random")
-	p.expectRun("random 3", "run.kind === 'random'")
+	p.expectRun("random -n", "run.kind === 'random'")
 	p.slide(field("num-nodes"), 3.0/17)
 	p.expectRun("-n 16", "run.ids.length === 16")
 	p.slide(field("topology.param"), 2.0/7)

@@ -15,10 +15,9 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// These are the sizes of a network that the page starts. Each node is a process. The default topology has three
-// links at each node, and so needs an even number of nodes.
+// These are the sizes of a network that the page starts. Each node is a process.
 const (
-	minStartNodes     = 4
+	minStartNodes     = 1
 	defaultStartNodes = 16
 	maxStartNodes     = 64
 )
@@ -74,9 +73,9 @@ func (c startChoices) words(open bool) ([]string, error) {
 	if c.Nodes != nil {
 		nodes = *c.Nodes
 	}
-	if nodes < minStartNodes || nodes > maxStartNodes || nodes%2 == 1 {
-		return nil, problem.Usagef("the web UI starts an even number of nodes from %d to %d, not %d",
-			minStartNodes, maxStartNodes, nodes).WithHint("use gossip start-network -n N for other sizes")
+	if nodes < minStartNodes || nodes > maxStartNodes {
+		return nil, problem.Usagef("the web UI starts from %d to %d nodes, not %d",
+			minStartNodes, maxStartNodes, nodes).WithHint("use gossip start-network -n N for a larger network")
 	}
 
 	protocol, err := catalog.NewProtocolOver(cmp.Or(c.Membership, catalog.Static), c.Protocol, nil)

@@ -25,15 +25,15 @@ func TestThePageStartsAndStopsANetwork(t *testing.T) {
 	assert.Equal(t, []string{"-N", "test", "--state-dir", o.StateDir.Path}, statusOf(t, o).Flags)
 
 	stopAtEnd(t, o)
-	reply := post(t, o, "/network/start", `{"nodes": 4, "protocol": "plumtree"}`)
+	reply := post(t, o, "/network/start", `{"nodes": 5, "protocol": "plumtree"}`)
 	require.Equal(t, http.StatusOK, reply.Code, reply.Body)
 	assert.True(t, statusOf(t, o).Running)
 	network, err := o.StateDir.Open("test")
 	require.NoError(t, err)
-	assert.Len(t, network.Record().Nodes, 4)
+	assert.Len(t, network.Record().Nodes, 5)
 	assert.Equal(t, "plumtree", network.Record().Protocol)
 
-	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "is already running, with 4 nodes")
+	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "is already running, with 5 nodes")
 	require.Equal(t, http.StatusOK, post(t, o, "/network/stop", "").Code)
 	assert.False(t, statusOf(t, o).Running)
 }
@@ -51,10 +51,9 @@ func TestChoicesBecomeACommandLine(t *testing.T) {
 
 func TestBadChoicesStartNothing(t *testing.T) {
 	for body, want := range map[string]string{
-		`{"nodes": 2}`:               "from 4 to 64, not 2",
-		`{"nodes": 66}`:              "from 4 to 64, not 66",
-		`{"nodes": 0}`:               "from 4 to 64, not 0",
-		`{"nodes": 5}`:               "an even number of nodes",
+		`{"nodes": -1}`:              "from 1 to 64 nodes, not -1",
+		`{"nodes": 0}`:               "from 1 to 64 nodes, not 0",
+		`{"nodes": 65}`:              "from 1 to 64 nodes, not 65",
 		`{"nodes": "8 --durable"}`:   "cannot read the choices",
 		`{"program": "sh"}`:          `unknown field \"program\"`,
 		`["--durable"]`:              "cannot read the choices",

@@ -66,7 +66,7 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 	case argumentControl:
 		current := cmp.Or(settings.Get("topology"), presetOf(settings).Topology)
 		kind, _, _ := strings.Cut(current, " ")
-		return with(settings, "topology", kind+" "+c.Value), "topology"
+		return withArgument(settings, kind, c.Value), "topology"
 	case "num-nodes":
 		n, err := strconv.Atoi(c.Value)
 		if err != nil { // set the text as it is, and leave it to repair to check it
@@ -232,8 +232,10 @@ func withCrash(settings url.Values) url.Values {
 // that is too sparse. A graph is too sparse if its degree is less than half of the protocol's usual degree. For a
 // protocol that multicasts to all nodes, every random graph is too sparse.
 func withUsualTopology(settings url.Values, protocol string) url.Values {
-	degree, err := strconv.Atoi(strings.TrimPrefix(settings.Get("topology"), topology.Random+" "))
-	isRandomGraph := err == nil // the topology has the form "random DEGREE"
+	kind, argument, _ := strings.Cut(settings.Get("topology"), " ")
+	p, _ := argumentOf(kind)
+	degree, err := strconv.Atoi(cmp.Or(argument, p.Default))
+	isRandomGraph := kind == topology.Random && err == nil
 	if !isRandomGraph || membershipOf(settings) != catalog.Static {
 		return settings
 	}
@@ -278,7 +280,7 @@ func withTopology(settings url.Values, value string) url.Values {
 	// command line show it.
 	if p, has := argumentOf(value); has {
 		if _, err := strconv.Atoi(p.Default); err == nil {
-			changed.Set("topology", value+" "+p.Default)
+			changed = withArgument(changed, value, p.Default)
 		}
 	}
 	return withSize(changed, min(sizeOf(changed), maxSize))

@@ -57,6 +57,13 @@ func valuesOf(c Control) (values []string) {
 	return values
 }
 
+func TestTheDegreeSliderAtAnOddSize(t *testing.T) {
+	slider := controlOf(t, parse(t, "topology=random&num-nodes=7"), argumentControl)
+	assert.Equal(t, "3", slider.Value)
+	assert.Equal(t, []string{"2", "3", "4", "6"}, valuesOf(slider))
+	assert.Contains(t, slider.Doc, "One node has two")
+}
+
 func TestAChangeAdaptsOtherSettings(t *testing.T) {
 	for _, test := range []struct {
 		before string
@@ -69,6 +76,11 @@ func TestAChangeAdaptsOtherSettings(t *testing.T) {
 		{"topology=random 20&num-nodes=100", Change{"num-nodes", "8"}, "topology=random 7&num-nodes=8", "random 7"},
 		{"num-nodes=100", Change{"protocol", "gossipsub"}, "num-nodes=100&protocol=gossipsub&topology=random 20",
 			"random 20"},
+		{"topology=torus&num-nodes=25", Change{"topology", "random"}, "topology=random&num-nodes=25", ""},
+		{"topology=random", Change{"num-nodes", "5"}, "topology=random&num-nodes=5", ""},
+		{"topology=random 4&num-nodes=25", Change{"topology.param", "3"}, "topology=random&num-nodes=25", ""},
+		{"topology=random&num-nodes=99", Change{"protocol", "gossipsub"},
+			"num-nodes=99&protocol=gossipsub&topology=random 20", "random 20"},
 		{"topology=grid", Change{"protocol", "gossipsub"}, "topology=grid&protocol=gossipsub", ""},
 		{"protocol=gossipsub&topology=random 20&num-nodes=100", Change{"protocol", "rumor"},
 			"protocol=rumor&topology=random 4&num-nodes=100", "random 4"},

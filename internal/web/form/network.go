@@ -172,6 +172,15 @@ func argumentOf(name string) (topology.Param, bool) {
 	return kind.Params[i], true
 }
 
+// withArgument sets the topology to a kind with its argument. It omits the default degree of a random graph, because
+// only then does the graph exist for any number of nodes.
+func withArgument(settings url.Values, kind, argument string) url.Values {
+	if p, _ := argumentOf(kind); kind == topology.Random && argument == p.Default {
+		return with(settings, "topology", kind)
+	}
+	return with(settings, "topology", kind+" "+argument)
+}
+
 // argumentSliders returns one slider for the argument of the topology, or no slider if there is nothing to choose.
 func (d describer) argumentSliders() []Control {
 	spec, err := d.setup.Topology.Resolved()
@@ -180,11 +189,18 @@ func (d describer) argumentSliders() []Control {
 		return nil
 	}
 
+	doc := sentence(p.Doc)
 	current := int(spec.Values[p.Name])
+	if _, isSet := spec.Values[p.Name]; !isSet { // see topology.Random
+		current, _ = strconv.Atoi(p.Default)
+		doc += " One node has two, because the number of nodes is odd."
+	}
+
 	values := []int{current}
 	for _, value := range []int{1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 30, 40, 50} {
-		changed := with(d.settings, "topology", fmt.Sprint(spec.Kind, " ", value))
-		if isAffordable(changed) {
+		changed := withArgument(d.settings, spec.Kind, strconv.Itoa(value))
+		needsMoreNodes := spec.Kind == topology.Random && value >= spec.N
+		if !needsMoreNodes && isAffordable(changed) {
 			values = append(values, value)
 		}
 	}
@@ -194,7 +210,7 @@ func (d describer) argumentSliders() []Control {
 		return nil
 	}
 	label := text.Capitalized(p.Name)
-	return []Control{newSlider(argumentControl, label, sentence(p.Doc), strconv.Itoa(current), offered, valueAsLabel)}
+	return []Control{newSlider(argumentControl, label, doc, strconv.Itoa(current), offered, valueAsLabel)}
 }
 
 func (d describer) lossSlider() Control {

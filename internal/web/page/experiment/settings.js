@@ -6,7 +6,7 @@ import { catalog } from '../catalog.js';
 // What belongs to the page and is no flag.
 const looks = ['theme', 'projector', 'keys', 'diagram', 'details'];
 const ownNames = ['show', 'lesson', 'step', 'picks', 'at', 'node', 'value', ...looks];
-const defaults = { topology: 'random 3', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
+const defaults = { topology: 'random', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
 const presetNodes = '100'; // the default is too small for the topologies of real systems
 
 // looksOf returns the settings that only say how the page looks.

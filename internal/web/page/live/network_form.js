@@ -9,14 +9,14 @@ const markup = `
     <div>
       <p id="ended"></p>
       <h2 id="start-title">Run gossip on a real network</h2>
-      <p>A real network is <b id="process-count"></b> on this machine that talk to each other over TCP.
+      <p>A real network is <b id="process-count"></b> on this machine. Nodes talk to each other over TCP.
         Nothing is simulated: send a message, crash a node or cut the network in two, and watch what happens.</p>
       <div id="processes" aria-hidden="true"></div>
     </div>
     <form id="start" class="card">
       <fieldset>
         <label><span>Nodes <span id="start-size" aria-hidden="true"></span></span>
-          <input name="nodes" type="range" step="2"></label>
+          <input name="nodes" type="range"></label>
         <div>
           <label>Protocol <select name="protocol" aria-describedby="about-protocol"></select></label>
           <p id="about-protocol" class="hint"></p>
@@ -99,7 +99,7 @@ export class StartForm {
     find('about-membership').textContent = sentence(membership.summary) + limit;
     const count = this.nodes.valueAsNumber;
     find('start-size').textContent = String(count);
-    find('process-count').textContent = `${count} processes`;
+    find('process-count').textContent = processesText(count);
     find('processes').style.setProperty('--columns', count > 24 ? '16' : '8');
     find('processes').replaceChildren(...Array.from({ length: count }, (_, i) => element('i', {}, String(i + 1))));
     find('start-command').textContent = this.commands.line(this.#words());
@@ -139,12 +139,21 @@ export class StartForm {
   #showProgress(isBusy) {
     this.fields.disabled = isBusy;
     find('start-network').ariaDisabled = String(isBusy); // it keeps the focus
-    const progress = element('label', {}, `Starting ${this.nodes.value} processes…`, element('progress'));
+    const progress = element('label', {}, `Starting ${processesText(this.nodes.valueAsNumber)}…`,
+      element('progress'));
     find('starting').replaceChildren(...isBusy ? [progress] : []);
     if (isBusy) {
       find('start-error').textContent = '';
     }
   }
+}
+
+/**
+ * @param {number} count
+ * @returns {string}
+ */
+function processesText(count) {
+  return count === 1 ? '1 process' : `${count} processes`;
 }
 
 /**

@@ -6,7 +6,7 @@
 /**
  * Choices describe a new network. The server has a default for each, and refuses other fields.
  * @typedef {object} Choices
- * @property {number} [nodes] an even number
+ * @property {number} [nodes]
  * @property {string} [protocol]
  * @property {string} [membership]
  */
