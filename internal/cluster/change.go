@@ -59,7 +59,7 @@ func (n *Network) invalidPeersError(err error) error {
 	name := n.record.Network
 	stop := "run gossip stop-network -N " + name + ", then"
 	hint := stop + " start the network again"
-	if n.record.Durable { // a new start would delete the journals
+	if n.record.Durable { // a new start would lack its data
 		hint = n.dir.AbandonHint(stop)
 	}
 	return &problem.Error{Kind: problem.Failed, Err: err,

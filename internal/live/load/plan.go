@@ -69,7 +69,8 @@ func (p Plan) fit(protocol gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 	switch {
 	case room < 1:
 		full := errors.New("there is no room for more messages: the nodes have reached their store limit")
-		return p, problem.WithHint(full, "restart the network with a larger --store-limit")
+		return p, problem.WithHint(full, "restart the network with a larger --store-limit\n"+
+			"if it is durable, add --resume to keep its data")
 	case p.Messages > room:
 		return p, problem.Usagef("%d messages of %s are too many: each node would have to store all of them",
 			p.Messages, p.sizeText()).

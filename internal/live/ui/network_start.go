@@ -6,11 +6,9 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
-	"slices"
 	"strconv"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/cluster"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/plugin/catalog"
 )
@@ -27,6 +25,8 @@ type networkStatus struct {
 	Name    string   `json:"name"`
 	Running bool     `json:"running"`
 	Flags   []string `json:"flags"` // -N and --state-dir, unless they are the defaults
+
+	Warnings string `json:"warnings,omitempty"` // what a start has printed, such as how to resume an earlier network
 
 	// The remaining fields describe the networks that the page may start.
 	Open            bool   `json:"open"` // see Options.OpenNodes
@@ -109,26 +109,15 @@ func (o Options) start(r *http.Request) (networkStatus, error) {
 	if err != nil {
 		return networkStatus{}, err
 	}
-	if err := o.checkNoJournals(r.Context()); err != nil {
+
+	warnings, err := o.runCommand(r.Context(), words)
+	if err != nil {
 		return networkStatus{}, err
 	}
 
-	if _, err := o.runCommand(r.Context(), words); err != nil {
-		return networkStatus{}, err
-	}
-	return o.status(r)
-}
-
-// checkNoJournals refuses to replace a durable network that has ended, because that would delete its data.
-func (o Options) checkNoJournals(ctx context.Context) error {
-	networks, listErr := o.StateDir.Networks(ctx)
-	wouldLoseData := func(n cluster.Summary) bool { return n.Network == o.Network && n.Durable && n.Alive == 0 }
-	if slices.ContainsFunc(networks, wouldLoseData) {
-		return problem.Usagef("network %q is durable, and starting a new one would delete its data", o.Network).
-			WithHint("resume it with gossip start-network --resume -N " + o.Network +
-				", or choose another name with gossip ui -N NAME")
-	}
-	return listErr // usually nil; the refusal above takes precedence over an error
+	status, err := o.status(r)
+	status.Warnings = warnings
+	return status, err
 }
 
 // stop stops the network. It finishes even if the page is closed meanwhile.

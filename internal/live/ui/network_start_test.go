@@ -68,12 +68,13 @@ func TestBadChoicesStartNothing(t *testing.T) {
 	}
 }
 
-func TestLongThePageDoesNotReplaceADurableNetwork(t *testing.T) {
+func TestLongThePageSetsAsideADurableNetwork(t *testing.T) {
 	testenv.Long(t)
 	o := realProgram(t)
 	gossipCommand(t, o, "start-network", "line", "-n", "2", "--ports-origin", "0", "--durable")
+	gossipCommand(t, o, "send-message", "1", "hello")
 	gossipCommand(t, o, "stop-network")
 	stopAtEnd(t, o)
-	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "would delete its data")
-	assert.False(t, statusOf(t, o).Running)
+	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "--resume -N "+o.Network+"-previous")
+	assert.True(t, statusOf(t, o).Running)
 }

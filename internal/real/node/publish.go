@@ -83,9 +83,8 @@ func (d *driver) errStoreFull() error {
 	if !d.core.Store().Full() {
 		why = "has no room for a text of this size"
 	}
-	return fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; "+
-		"start a network with a larger --store-limit or a short --retain",
-		d.cfg.ID, why, d.core.Store().Bytes(), d.cfg.StoreLimit)
+	return fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; %s or a short --retain",
+		d.cfg.ID, why, d.core.Store().Bytes(), d.cfg.StoreLimit, d.cfg.largerStoreAdvice())
 }
 
 func errDisk(id int, err error) error {

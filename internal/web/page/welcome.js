@@ -83,7 +83,10 @@ async function offerNetwork(page) {
   button.addEventListener('click', async () => {
     Object.assign(button, { disabled: true, textContent: 'Starting …' });
     try {
-      await startNetwork(page);
+      const warnings = await startNetwork(page);
+      if (warnings) {
+        window.alert(warnings); // the link below leaves this page
+      }
       find('way-network').querySelector('a').click();
     } finally {
       Object.assign(button, { disabled: false, textContent: label });

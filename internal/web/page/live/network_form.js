@@ -123,8 +123,8 @@ export class StartForm {
     this.isStarting = true;
     this.#showProgress(true); // until the first report of the network hides the form
     try {
-      await startNetwork(this.page, choices);
-      this.commands.show(this.#words(), '');
+      const warnings = await startNetwork(this.page, choices);
+      this.commands.show(this.#words(), warnings);
     } catch ({ message, hint }) {
       this.#showProgress(false);
       find('start-error').textContent = `The network did not start: ${message}.${hint ? `\nHint: ${hint}` : ''}`;

@@ -28,10 +28,11 @@
  * startNetwork resolves when the network runs. It rejects with an error that page.fail can show.
  * @param {Page} page
  * @param {Choices} [choices]
- * @returns {Promise<void>}
+ * @returns {Promise<string>} the warnings of the start; '' if there are none
  */
 export async function startNetwork(page, choices = {}) {
-  await page.ask('/network/start', choices);
+  const { warnings = '' } = await page.ask('/network/start', choices);
+  return warnings;
 }
 
 /**
