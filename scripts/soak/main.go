@@ -6,6 +6,9 @@
 // the command restart-node is killed while it runs. Half of the nodes are not killed during this time, so that their
 // memory can be measured. At the end, all nodes are killed and resumed.
 //
+// Then a small network without journals gets megabytes of messages over slow links. Its nodes are restarted in turn, and
+// then replaced in turn, while more messages arrive (rolling.go).
+//
 // The last line of the output is the verdict. The exit status is 1 unless all of the following is true (checks.go):
 //
 //   - Every node has every acknowledged message. As an exception, a message whose only holder was killed may be lost,
@@ -69,11 +72,13 @@ func (s *soak) parse(args []string) (err error) {
 	flags.DurationVar(&s.sampleInterval, "samples", 15*time.Second,
 		"time from one line of the table to the next")
 	flags.Uint64Var(&s.seed, "seed", 7, "seed of the graph and the faults")
+	flags.IntVar(&s.rollingMB, "rolling-mb", 20, "megabytes of messages during the rolling restarts and replacements")
+	flags.DurationVar(&s.rollingLatency, "rolling-latency", 100*time.Millisecond, "latency of the links during them")
 	_ = flags.Parse(args) // on an error, Parse exits the program
 
 	shortest := min(s.duration, s.faultInterval, s.sampleInterval)
-	if s.nodes < 4 || s.rate <= 0 || s.size < 1 || shortest <= 0 {
-		return errors.New("at least 4 nodes are needed, and rate, size and all times must be positive")
+	if s.nodes < 4 || s.rate <= 0 || min(s.size, s.rollingMB) < 1 || shortest <= 0 {
+		return errors.New("at least 4 nodes are needed, and rate, sizes and all times must be positive")
 	}
 	s.program, err = filepath.Abs(s.program)
 	return err
@@ -117,7 +122,10 @@ func run(ctx context.Context, s *soak, args []string) (err error) {
 		stopErr := s.network.Stop(context.WithoutCancel(ctx))
 		err = errors.Join(err, stopErr)
 	}()
-	return s.loadAndCheck(ctx)
+	if err := s.loadAndCheck(ctx); err != nil {
+		return err
+	}
+	return s.roll(ctx)
 }
 
 // A soak is a network under load.
@@ -131,6 +139,8 @@ type soak struct {
 	faultInterval  time.Duration
 	sampleInterval time.Duration
 	seed           uint64 // the seed for the graph and the faults
+	rollingMB      int
+	rollingLatency time.Duration
 
 	home    cluster.StateDir
 	network *cluster.Network // the running network, whose nodes end with this process
