@@ -1,9 +1,7 @@
 package cli
 
 import (
-	"bufio"
 	"fmt"
-	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -14,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"golang.org/x/term"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -25,30 +22,6 @@ import (
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/flags"
 )
-
-// streams holds the standard streams and the environment of a command.
-type streams struct {
-	in          io.Reader     // may be nil if the command reads nothing
-	out         *bufio.Writer // standard output, for results
-	err         io.Writer     // standard error, for errors, notes and progress
-	outTerminal bool          // standard output is a terminal
-	errTerminal bool          // standard error is a terminal
-
-	getenv  func(string) string
-	process *nodecmd.Process // nil if the streams are not those of the process
-}
-
-func processStreams(process *nodecmd.Process) streams {
-	return streams{
-		in:          os.Stdin,
-		out:         bufio.NewWriter(process.Stdout),
-		err:         process.Stderr,
-		outTerminal: term.IsTerminal(int(os.Stdout.Fd())),
-		errTerminal: term.IsTerminal(int(os.Stderr.Fd())),
-		getenv:      os.Getenv,
-		process:     process,
-	}
-}
 
 // holdSignals keeps a second signal, such as a repeated Ctrl-C, from ending the process until release is called.
 // It gives an interrupted command time to clean up.
@@ -134,8 +107,10 @@ func (c *cli) wantsJSON() bool { return c.output == outputJSON }
 // findStateDir returns the directory with the state of all networks.
 func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 	dir.Warn = c.warnOnce
-	dir.Progress = c.transferProgress()
 	dir.Slices = c.slicePool
+	if !c.wantsJSON() && !c.quiet {
+		dir.Progress = c.transferProgress()
+	}
 
 	if c.stateDir != "" {
 		dir.Path, err = filepath.Abs(c.stateDir)

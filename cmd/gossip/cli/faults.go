@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -19,45 +20,6 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
-
-type faultsResult struct {
-	Faults []record.Fault `json:"faults"`
-	names  nodename.Table
-}
-
-func newFaultsResult(rec record.Network, faults ...record.Fault) faultsResult {
-	return faultsResult{Faults: text.OrEmpty(faults), names: rec.Names()}
-}
-
-// WriteText writes a line for each fault that was injected or cleared.
-func (r faultsResult) WriteText(p text.Page) error {
-	for _, f := range r.Faults {
-		phrase := f.TextWithNames(r.names)
-		if f.Over {
-			p.Printf("Cleared %q\n", phrase)
-		} else {
-			p.Printf("Injected %q at %s (name: %s)\n", phrase, injectionTime(f), f.Name)
-		}
-	}
-	return nil
-}
-
-// activeFaultsResult lists the active faults. As text it is a table.
-type activeFaultsResult faultsResult
-
-func (r activeFaultsResult) WriteText(p text.Page) error {
-	if len(r.Faults) == 0 {
-		return nil
-	}
-	var t text.Table
-	t.Row("NAME", "SINCE", "FAULT")
-	for _, f := range r.Faults {
-		t.Row(f.Name, injectionTime(f), f.TextWithNames(r.names))
-	}
-	return t.Write(p)
-}
-
-func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
 
 // faultOptions are the flags of fault.
 type faultOptions struct {
@@ -231,14 +193,6 @@ func injectPlan(ctx context.Context, c *cli, network *cluster.Network, plan faul
 	return cmp.Or(err, repairErr)
 }
 
-// announceFaults prints faults that have just begun or ended.
-func (c *cli) announceFaults(rec record.Network, changed ...record.Fault) {
-	// Ignore write errors here: the flush at the end of the command reports them.
-	_ = c.print(newFaultsResult(rec, changed...))
-	_ = c.out.Flush()
-	c.noteUncovered(rec, changed)
-}
-
 func newFaultsCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "faults",
@@ -262,4 +216,41 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			return c.print(activeFaultsResult(result))
 		},
 	}
+}
+
+// setLinks applies the link settings of the flags to the running network. If length is not 0, it clears them after
+// that time.
+func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64,
+	length time.Duration) error {
+	rec := network.Record()
+	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
+	given.Apply(n, nil)
+	notes, err := given.Check(n)
+	if err != nil {
+		return err
+	}
+
+	if n.Upload, err = n.Upload.ResolveNames(rec.Names()); err != nil {
+		return err
+	}
+	highestID := rec.NextID - 1
+	if n.Links.Uploads, err = n.Upload.Assign(highestID, rec.Degree, seed); err != nil {
+		return err
+	}
+
+	c.noteEach(notes...)
+	if length != 0 {
+		return network.SetLinksFor(ctx, length, n.Links, given.Names(), func(changed []record.Fault) {
+			c.announceFaults(network.Record(), changed...)
+		})
+	}
+
+	changed, setErr := network.SetLinks(ctx, n.Links, given.Names()...)
+	printErr := c.print(newFaultsResult(network.Record(), changed...))
+	if err := errors.Join(setErr, printErr); err != nil {
+		return err
+	}
+
+	c.noteLoss(network.Record())
+	return nil
 }

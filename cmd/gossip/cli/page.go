@@ -167,17 +167,26 @@ func runsText(done, total int, running float64) string {
 	return fmt.Sprintf("%d%%, %s of %s", percent, text.Thousands(done), text.Count(total, "run"))
 }
 
-// eraseProgress clears the line of the terminal that shows progress.
-func (c *cli) eraseProgress() {
-	if c.errTerminal {
-		fmt.Fprint(c.err, "\r\x1b[K") // go to the start of the line, and erase to its end
-	}
-}
-
 // noteEach prints each text as a note. It does so with -o json, too, because these notes affect how the results
 // must be read, as when they say which latencies were used.
 func (c *cli) noteEach(notes ...string) {
 	for _, note := range notes {
 		c.note("note: %s", text.Printable(note))
 	}
+}
+
+// noteNotHandedOver warns that no peer has taken the data of a node. messages is their number, or 0 if it is unknown.
+// journal says where the data is kept, or is empty if it is lost.
+func (c *cli) noteNotHandedOver(node, messages int, journal string) {
+	count := ""
+	if messages > 0 {
+		count = " (up to " + text.Count(messages, "message") + ")"
+	}
+	outcome := "is lost" + count
+	if journal != "" {
+		outcome = "remains" + count + " in " + text.Printable(journal)
+	}
+
+	c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
+		"anything that was stored only there %s", text.NodePrefix, node, outcome)
 }

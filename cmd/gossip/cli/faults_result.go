@@ -1,0 +1,92 @@
+package cli
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
+	"gossip/internal/files/nodename"
+)
+
+type faultsResult struct {
+	Faults []record.Fault `json:"faults"`
+	names  nodename.Table
+}
+
+func newFaultsResult(rec record.Network, faults ...record.Fault) faultsResult {
+	return faultsResult{Faults: text.OrEmpty(faults), names: rec.Names()}
+}
+
+// WriteText writes a line for each fault that was injected or cleared.
+func (r faultsResult) WriteText(p text.Page) error {
+	for _, f := range r.Faults {
+		phrase := f.TextWithNames(r.names)
+		if f.Over {
+			p.Printf("Cleared %q\n", phrase)
+		} else {
+			p.Printf("Injected %q at %s (name: %s)\n", phrase, injectionTime(f), f.Name)
+		}
+	}
+	return nil
+}
+
+// activeFaultsResult lists the active faults. As text it is a table.
+type activeFaultsResult faultsResult
+
+func (r activeFaultsResult) WriteText(p text.Page) error {
+	if len(r.Faults) == 0 {
+		return nil
+	}
+	var t text.Table
+	t.Row("NAME", "SINCE", "FAULT")
+	for _, f := range r.Faults {
+		t.Row(f.Name, injectionTime(f), f.TextWithNames(r.names))
+	}
+	return t.Write(p)
+}
+
+func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
+
+// announceFaults prints faults that have just begun or ended.
+func (c *cli) announceFaults(rec record.Network, changed ...record.Fault) {
+	// Ignore write errors here: the flush at the end of the command reports them.
+	_ = c.print(newFaultsResult(rec, changed...))
+	_ = c.out.Flush()
+	c.noteUncovered(rec, changed)
+}
+
+// noteUncovered names the link settings that apply again after some faults have ended.
+func (c *cli) noteUncovered(rec record.Network, changed []record.Fault) {
+	for _, ended := range changed {
+		if !ended.Over || !ended.IsLinkSetting() || !ended.IsInjected() {
+			continue
+		}
+		for _, f := range rec.SettingsOf(ended.Name) {
+			c.noteUnlessJSON("note: %s applies again; gossip heal %s clears that too", f.Quoted(), f.Name)
+		}
+	}
+}
+
+// noteLoss warns if the links lose packets and the protocol does not repair the losses.
+func (c *cli) noteLoss(rec record.Network) {
+	info := rec.ProtocolInfo()
+	losesPackets := rec.Links().LosesPackets() || slices.ContainsFunc(rec.Faults, record.Fault.LosesSomePackets)
+	if losesPackets && info.SpreadsMessages() && !info.RepairsLoss() {
+		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
+			"start the network with --protocol hybrid to avoid this", info.Name)
+	}
+}
+
+// noteResumedFaults says what --resume has done with the faults that were active when the network ended.
+func (c *cli) noteResumedFaults(saved []record.Fault) {
+	for _, f := range saved {
+		switch {
+		case c.quiet:
+		case !f.OutlastsStop():
+			c.noteUnlessJSON("note: the fault %s has ended with the stop of the network", f.Quoted())
+		case f.IsInjected():
+			c.noteUnlessJSON("note: the injected %s is still active; gossip heal %s clears it", f.Quoted(), f.Name)
+		}
+	}
+}
