@@ -120,12 +120,15 @@ func TestFaultsOfLinks(t *testing.T) {
 	changed, err := network.SetLinks(ctx, link.Settings{Loss: .5}, "latency", "loss")
 	require.NoError(t, err)
 	require.Len(t, changed, 2)
-	assert.Equal(t, []any{"latency 1ms", true, "loss 50%", false},
+	assert.Equal(t, []any{"loss 50%", false, "latency 0", false},
 		[]any{changed[0].Text, changed[0].Over, changed[1].Text, changed[1].Over})
 	assert.Equal(t, wire.Conditions{Loss: .5}, conditionsAt(t, network)[[2]int{1, 2}])
 	_, err = network.Heal(ctx, "loss")
 	require.NoError(t, err)
 	assert.Empty(t, conditionsAt(t, network))
+	_, err = network.Heal(ctx, "latency")
+	require.NoError(t, err)
+	assert.Equal(t, usual, conditionsAt(t, network), "the latency of the start applies again")
 }
 
 func TestFaultsOfProcesses(t *testing.T) {

@@ -119,7 +119,7 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 
 	var dead []int
 	if file.export == "" {
-		graph, dead, err = withDeadNodes(graph, network.Record())
+		graph, dead, err = withDeadNodes(graph, network.Current(ctx).Record())
 		if err != nil {
 			return err
 		}

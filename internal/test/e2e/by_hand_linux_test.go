@@ -60,6 +60,6 @@ func TestSendMessageKnowsOfAClientsSubscription(t *testing.T) {
 
 	assert.NotContains(l, l.do("send-message 1 hello --topic news"), "no live node subscribes")
 	l.await("get-messages 2", "hello")
-	assert.Contains(l, l.fails(exitGoal, "send-message 1 again --topic news --wait"), "only clients have subscribed")
+	assert.Contains(l, l.do("send-message 1 again --topic news --wait"), "Reached 1 of 1 subscriber")
 	assert.Contains(l, l.do("send-message 1 hello --topic other"), "no live node subscribes")
 }

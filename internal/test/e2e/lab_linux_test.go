@@ -83,7 +83,12 @@ func (l *lab) network() *cluster.Network {
 	return network
 }
 
-func (l *lab) node(id int) record.Node { return l.network().Record().Nodes[id-1] }
+func (l *lab) node(id int) record.Node {
+	rec := l.network().Record()
+	node, err := rec.Node(id)
+	require.NoError(l, err)
+	return node
+}
 
 func (l *lab) status(id int) wire.Status {
 	c := dialNode(l.T, l.network(), id)
@@ -119,8 +124,11 @@ func (l *lab) await(line, text string) {
 // kill kills nodes, and waits for their end.
 func (l *lab) kill(ids ...int) {
 	network := l.network()
+	rec := network.Record()
 	for _, id := range ids {
-		require.NoError(l, unix.Kill(network.Record().Nodes[id-1].PID, unix.SIGKILL))
+		node, err := rec.Node(id)
+		require.NoError(l, err)
+		require.NoError(l, unix.Kill(node.PID, unix.SIGKILL))
 	}
 	require.Eventually(l, func() bool { return !slices.ContainsFunc(ids, network.Alive) },
 		time.Minute, time.Millisecond)

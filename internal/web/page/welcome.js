@@ -85,7 +85,7 @@ async function offerNetwork(page) {
     try {
       const warnings = await startNetwork(page);
       if (warnings) {
-        window.alert(warnings); // the link below leaves this page
+        alert(warnings);
       }
       find('way-network').querySelector('a').click();
     } finally {

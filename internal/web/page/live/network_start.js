@@ -28,7 +28,7 @@
  * startNetwork resolves when the network runs. It rejects with an error that page.fail can show.
  * @param {Page} page
  * @param {Choices} [choices]
- * @returns {Promise<string>} the warnings of the start; '' if there are none
+ * @returns {Promise<string>} the warnings
  */
 export async function startNetwork(page, choices = {}) {
   const { warnings = '' } = await page.ask('/network/start', choices);
