@@ -192,8 +192,8 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 // membership, the new node contacts others as soon as it starts. A node that lacked the conditions would answer it even
 // across a cut.
 //
-// The existing nodes keep their conditions pending, because next may never be saved. What they were sent would then differ
-// from the record.
+// The existing nodes keep their conditions pending, because next may never be saved. What they were sent would then
+// differ from the record.
 func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 	for i := range n.record.Nodes {
 		n.record.Nodes[i].Pending.Conditions = true

@@ -30,8 +30,8 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	return changed, err
 }
 
-// SetLinksFor is like SetLinks, but covers earlier injections too, and ends the new ones after a time, or when ctx ends.
-// It calls onChange whenever a setting begins or ends.
+// SetLinksFor is like SetLinks, but covers earlier injections too, and ends the new ones after a time, or when ctx
+// ends. It calls onChange whenever a setting begins or ends.
 func (n *Network) SetLinksFor(ctx context.Context, length time.Duration, links link.Settings, names []string,
 	onChange func([]record.Fault)) error {
 	timed := n.record.Injections(links, names)

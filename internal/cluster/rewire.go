@@ -7,8 +7,8 @@ import (
 )
 
 // planRewire chooses the edges that replace those of a removed node. remaining lists all other nodes, and orphans the
-// neighbors of the removed node. It plans for the live nodes first, so that their paths do not lead through a dead node.
-// It then plans for the dead neighbors, which get their new links when they restart.
+// neighbors of the removed node. It plans for the live nodes first, so that their paths do not lead through a dead
+// node. It then plans for the dead neighbors, which get their new links when they restart.
 func (n *Network) planRewire(remaining, orphans []int) (topology.Plan, error) {
 	dead := slices.DeleteFunc(slices.Clone(remaining), n.Alive)
 	liveGraph, err := n.graphAmong(without(remaining, dead), nil)

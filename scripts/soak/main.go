@@ -6,8 +6,8 @@
 // the command restart-node is killed while it runs. Half of the nodes are not killed during this time, so that their
 // memory can be measured. At the end, all nodes are killed and resumed.
 //
-// Then a small network without journals gets megabytes of messages over slow links. Its nodes are restarted in turn, and
-// then replaced in turn, while more messages arrive (rolling.go).
+// Then a small network without journals gets megabytes of messages over slow links. Its nodes are restarted in turn,
+// and then replaced in turn, while more messages arrive (rolling.go).
 //
 // The last line of the output is the verdict. The exit status is 1 unless all of the following is true (checks.go):
 //

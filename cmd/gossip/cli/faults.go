@@ -70,7 +70,8 @@ Without a FAULT, --for clears them. A slow fault multiplies the latency, so it n
 	}
 
 	opts.links = settings.Bind(cmd.Flags(), settings.Fault)
-	cmd.Flags().DurationVar(&opts.length, "for", 0, "clear FAULT, or else the link settings, after this time, such as 10s")
+	cmd.Flags().DurationVar(&opts.length, "for", 0,
+		"clear FAULT, or else the link settings, after this time, such as 10s")
 	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
 	return cmd

@@ -135,8 +135,8 @@ func newRemoveNodeResult(report cluster.Removals, opts cluster.RemoveOptions) re
 	return r
 }
 
-// noteRemovedData says what has become of the data that removed nodes did not hand over. before is the record that still
-// has these nodes.
+// noteRemovedData says what has become of the data that removed nodes did not hand over. before is the record that
+// still has these nodes.
 func (c *cli) noteRemovedData(report cluster.Removals, network *cluster.Network, before record.Network) {
 	for _, id := range slices.Sorted(maps.Keys(report.Losses)) {
 		journal := ""

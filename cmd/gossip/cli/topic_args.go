@@ -48,8 +48,8 @@ func (c *cli) completeTopics(cmd *cobra.Command, args []string, _ string) (
 func seedFor(name string, seed uint64) uint64 { return seed ^ uint64(crc32.ChecksumIEEE([]byte(name))) }
 
 // chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node, and the
-// topics that are for all nodes. The random subscribers of a topic are drawn with a seed derived from the topic's name. So they stay the same if the user adds
-// or removes a --subscribe for another topic.
+// topics that are for all nodes. The random subscribers of a topic are drawn with a seed derived from the topic's name.
+// So they stay the same if the user adds or removes a --subscribe for another topic.
 func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (
 	topics map[int][]string, forAll []string, _ error) {
 	topics = make(map[int][]string)

@@ -12,8 +12,8 @@ type CoveredSetting struct {
 	Uploads *link.Uploads `json:"uploads,omitempty"` // the data of the setting upload
 }
 
-// IsInjected reports whether a command has begun the fault in the running network. Otherwise the fault is a link setting
-// with which the network was started, or one that an earlier release has recorded.
+// IsInjected reports whether a command has begun the fault in the running network. Otherwise the fault is a link
+// setting with which the network was started, or one that an earlier release has recorded.
 func (f Fault) IsInjected() bool { return f.Run != 0 }
 
 // settingIndex returns the index of a link setting in r.Faults, or -1.

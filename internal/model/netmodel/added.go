@@ -7,9 +7,9 @@ import (
 	"gossip/internal/model/link"
 )
 
-// PlaceAddedNodes returns a copy of a table that covers n nodes. With --latency world, each further node gets a city, as
-// in PlaceInCities. With a matrix of regions, it gets the region of a random node. Any other table, including nil, has
-// measurements of individual nodes, and is returned as it is.
+// PlaceAddedNodes returns a copy of a table that covers n nodes. With --latency world, each further node gets a city,
+// as in PlaceInCities. With a matrix of regions, it gets the region of a random node. Any other table, including nil,
+// has measurements of individual nodes, and is returned as it is.
 func PlaceAddedNodes(table *link.Table, n int, seed uint64) *link.Table {
 	if table == nil || table.Regions == nil || n <= len(table.Regions.RowOf) {
 		return table

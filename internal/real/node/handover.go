@@ -17,8 +17,8 @@ type handover struct {
 	partsLeft int64              // how many more parts of the shared state count as progress
 }
 
-// countedSends is how often the same data may be sent to each peer, and still count as progress. Data is sent again if a
-// reply is late or lost.
+// countedSends is how often the same data may be sent to each peer, and still count as progress. Data is sent again if
+// a reply is late or lost.
 const countedSends = 4
 
 func (d *driver) beginHandover() {
