@@ -24,7 +24,7 @@ func checkWritable(what, path string) error {
 		if info.IsDir() {
 			return unwritableError(what, fmt.Errorf("%s is a directory", path))
 		}
-		if !info.Mode().IsRegular() {
+		if isStream(path) {
 			return nil // saveFile writes to a device or a pipe directly, and needs no temporary file
 		}
 	}
@@ -67,8 +67,8 @@ func (c *cli) noteWritten(what, path string) {
 // saveFile writes a temporary file and renames it, so that path never holds a partial file. If path is not a regular
 // file, such as /dev/stdout, it is written in place.
 func saveFile(path string, previous backup, write func(io.Writer) error) error {
-	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
-		file, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if isStream(path) {
+		file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 		if err != nil {
 			return err
 		}
@@ -123,4 +123,12 @@ func sameFile(a, b string) bool {
 	dirA, errA := os.Stat(filepath.Dir(a))
 	dirB, errB := os.Stat(filepath.Dir(b))
 	return errA == nil && errB == nil && os.SameFile(dirA, dirB)
+}
+
+// isStream reports whether path exists, and must be written in place. The names of open files, such as /dev/stdout,
+// count even if the shell has redirected them to a regular file.
+func isStream(path string) bool {
+	info, err := os.Stat(path)
+	namesOpenFile := filepath.Dir(path) == "/dev" || filepath.Dir(path) == "/dev/fd"
+	return err == nil && (namesOpenFile || !info.Mode().IsRegular())
 }

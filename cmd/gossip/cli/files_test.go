@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -59,4 +60,23 @@ func TestAnExportReplacesAnEarlierOne(t *testing.T) {
 		}))
 	}
 	assert.NoFileExists(t, path+"~")
+}
+
+func TestARedirectedStreamIsWrittenInPlace(t *testing.T) {
+	t.Parallel()
+	file, err := os.Create(filepath.Join(t.TempDir(), "out"))
+	require.NoError(t, err)
+	defer file.Close()
+	fmt.Fprintln(file, "before")
+
+	path := fmt.Sprint("/dev/fd/", file.Fd())
+	require.NoError(t, checkWritable("the trace", path))
+	require.NoError(t, saveFile(path, backup{}, func(w io.Writer) error {
+		_, err := fmt.Fprintln(w, "trace")
+		return err
+	}))
+
+	content, err := os.ReadFile(file.Name())
+	require.NoError(t, err)
+	assert.Equal(t, "before\ntrace\n", string(content))
 }
