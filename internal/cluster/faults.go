@@ -74,9 +74,9 @@ func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {
 	return existing
 }
 
-// RunFaults makes the changes of a timeline, each at its time. After the last change, it waits for restarted nodes as
-// Heal does. Faults without an end stay in force. If a change fails or ctx ends, RunFaults undoes the faults that it
-// has begun. It calls onChange whenever a fault begins or ends.
+// RunFaults makes the changes of a timeline, each at its time. After the last change, it waits for the links of
+// restarted nodes. Faults without an end stay in force. If a change fails or ctx ends, RunFaults undoes the faults that
+// it has begun. It calls onChange whenever a fault begins or ends.
 //
 // The clock starts after the changes at time 0 are made, so that a slow disk does not shorten those faults.
 //
@@ -201,8 +201,10 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 		if err := n.startAgain(ctx, restarted); err != nil {
 			return err // the crash stays on record, so that heal can try again
 		}
-		next.Nodes = slices.Clone(n.record.Nodes)                                 // with the new processes
-		next.Format = max(next.Format, min(n.record.Format, record.TopicsFormat)) // the nodes may have reported topics
+		next.Nodes = slices.Clone(n.record.Nodes) // with the new processes, and the adopted peers and topics
+		if n.record.Format == record.TopicsFormat {
+			next.Format = max(next.Format, record.TopicsFormat)
+		}
 		next.EndOutage(restarted...)
 		markChangedConditions(&n.record, &next, infos)
 

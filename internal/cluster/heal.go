@@ -34,6 +34,7 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 	}
 	if err == nil {
 		n.awaitRestarted(ctx, before)
+		n.AwaitRestartedData(ctx, before)
 		n.awaitMeshes(ctx)
 	}
 	return healed, err

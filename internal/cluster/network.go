@@ -139,8 +139,7 @@ func notRunning(network, format string, args ...any) error {
 func (n *Network) Reload() (*Network, error) {
 	now, err := n.stateDir.Open(n.record.Network)
 	if err == nil && now.record.StartID != n.record.StartID {
-		return nil, notRunning(n.record.Network,
-			"network %q was stopped while this command was running", n.record.Network)
+		return nil, n.endedError("was stopped while this command was running")
 	}
 	return now, err
 }
@@ -206,8 +205,7 @@ func (n *Network) reloadRecord() error {
 		return err
 	}
 	if now.record.HasEnded() || now.record.StartID != n.record.StartID {
-		return notRunning(n.record.Network,
-			"network %q was stopped while this command was running", n.record.Network)
+		return n.endedError("was stopped while this command was running")
 	}
 
 	n.record = now.record

@@ -88,25 +88,32 @@ func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	}
 }
 
-// awaitRestarted waits until the restarted nodes have their links and their data. A node counts as restarted if
-// the record "before" has another PID for it. The wait for links is short, because a fault may still keep a node from
-// its peers.
-func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
-	restarted := slices.DeleteFunc(slices.Clone(n.record.Nodes), func(node record.Node) bool {
+// restartedSince returns the nodes for which an earlier record has another PID.
+func (n *Network) restartedSince(before record.Network) []record.Node {
+	return slices.DeleteFunc(slices.Clone(n.record.Nodes), func(node record.Node) bool {
 		old, err := before.Node(node.ID)
 		return err != nil || old.PID == node.PID
 	})
+}
 
+// AwaitRestartedData waits until the nodes that were restarted since an earlier record have caught up with their peers.
+// RunFaults does not, because the wait would prolong a measured run.
+func (n *Network) AwaitRestartedData(ctx context.Context, before record.Network) {
+	n.awaitCatchUp(ctx, record.IDsOf(n.restartedSince(before))...)
+}
+
+// awaitRestarted waits until the restarted nodes have their links and the shared state. The wait for links is short,
+// because a fault may still keep a node from its peers.
+func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
 	linking, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
-	parallel.Each(restarted, func(node record.Node) error {
+	parallel.Each(n.restartedSince(before), func(node record.Node) error {
 		err := n.awaitLinks(linking, node.ID, n.record.PeerIDs(node.ID))
 		if err == nil {
 			n.awaitSharedState(ctx, node)
 		}
 		return err
 	})
-	n.awaitCatchUp(ctx, record.IDsOf(restarted)...)
 }
 
 // replaceProcess starts a new process for a node. It ends the old process only when the new one is ready and has been
@@ -178,8 +185,8 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 }
 
 // rejoin waits until the new processes of nodes answer. Then it sends them the conditions of their links, which a
-// slice of an earlier release may compute differently.
-// A process answers only after it has read its journal, which may take readingTime.
+// slice of an earlier release may compute differently. A process answers only after it has read its journal, which may
+// take readingTime.
 func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Duration) error {
 	waiting, cancel := context.WithTimeout(ctx, readingTime)
 	defer cancel()

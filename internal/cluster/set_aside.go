@@ -114,8 +114,8 @@ func (n *Network) setAside(ctx context.Context, earlier *Network) error {
 		started := time.Unix(0, older.record.CreatedNS).Format(time.DateTime)
 		n.stateDir.warnf("the older network %q, started at %s, was deleted to free its name", name, started)
 	}
-	n.stateDir.warnf("the earlier network %q and its data were set aside as %q; to resume it, run: %s",
-		n.record.Network, name, n.resumeAsideCommand(earlier, name))
+	n.stateDir.warnf("the earlier network %q and its data were set aside as %q, until the next one with data takes "+
+		"its place; to resume it, run: %s", n.record.Network, name, n.resumeAsideCommand(earlier, name))
 	return nil
 }
 

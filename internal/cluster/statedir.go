@@ -18,8 +18,8 @@ type StateDir struct {
 	// handover.NodeProgram beside it.
 	Executable string
 
-	// Warn, unless nil, is called each time that the backup is read in place of a damaged state file, for each
-	// network that StopAll skips, and when a stop loses logs.
+	// Warn, unless nil, is called with what the user must know although the call succeeds, such as that the backup of a
+	// damaged state file was read, or that a network was set aside.
 	Warn func(text string)
 
 	// Progress, unless nil, is called repeatedly with a line of text while nodes hand over or fetch their data, and

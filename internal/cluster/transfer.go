@@ -38,22 +38,26 @@ func (n *Network) awaitCatchUp(ctx context.Context, ids ...int) {
 	defer n.showProgress("")
 	for _, id := range ids { // the nodes work in parallel, so this takes about as long as the slowest one
 		node, _ := n.record.Node(id)
-		if info := n.snapshot(ctx, node); info.Status.CatchingUp {
-			n.followCatchUp(ctx, node, info.Status)
+		if isComplete := n.followCatchUp(ctx, node); !isComplete {
+			return
 		}
 	}
 }
 
-// followCatchUp implements awaitCatchUp for one node, which has reported the given status.
-func (n *Network) followCatchUp(ctx context.Context, node record.Node, status wire.Status) {
+// followCatchUp implements awaitCatchUp for one node. It warns and reports false if it gives up.
+func (n *Network) followCatchUp(ctx context.Context, node record.Node) (isComplete bool) {
 	const pollInterval = 20 * time.Millisecond
+	status := n.snapshot(ctx, node).Status
+	if !status.CatchingUp {
+		return true
+	}
 	goal, patience := n.catchUpGoal(ctx, status)
 
 	var most holdings
 	progressAt := time.Now()
-	for status.CatchingUp && time.Since(progressAt) < patience {
+	for status.CatchingUp {
 		if status.Messages >= goal.messages && status.StateBytes >= goal.stateBytes {
-			return
+			break
 		}
 
 		// Growth beyond the goal comes from new writes, which may never end.
@@ -67,11 +71,15 @@ func (n *Network) followCatchUp(ctx context.Context, node record.Node, status wi
 		}
 		n.showProgress(fmt.Sprintf("node %d has fetched %s", node.ID, held.outOf(goal)))
 
-		if !wait.Sleep(ctx, pollInterval) {
-			return
+		hasStalled := time.Since(progressAt) > patience
+		if hasStalled || !wait.Sleep(ctx, pollInterval) {
+			n.showProgress("")
+			n.stateDir.warnf("node %d has fetched only %s so far, and keeps trying", node.ID, held.outOf(goal))
+			return false
 		}
 		status = n.snapshot(ctx, node).Status
 	}
+	return true
 }
 
 // catchUpGoal returns the most that a reachable peer of a node holds, and how long the node may go without progress.

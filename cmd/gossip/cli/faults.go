@@ -182,6 +182,7 @@ func injectPlan(ctx context.Context, c *cli, network *cluster.Network, plan faul
 		c.noteHubs(network.Record())
 	}
 
+	before := network.Record()
 	var changes []record.Fault
 	err = network.RunFaults(ctx, timeline, func(f record.Fault) {
 		changes = append(changes, f)
@@ -191,6 +192,7 @@ func injectPlan(ctx context.Context, c *cli, network *cluster.Network, plan faul
 		}
 	})
 	repairErr := network.RepairLosses(context.WithoutCancel(ctx), changes)
+	network.AwaitRestartedData(ctx, before)
 	return cmp.Or(err, repairErr)
 }
 

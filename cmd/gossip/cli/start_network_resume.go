@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
@@ -74,6 +75,7 @@ func (o *startNetworkOptions) checkUnchanged(c *cli, given settingTexts, saved r
 
 		switch {
 		case isOriginalKnown && given.matches(original, name): // unchanged
+			c.noteIfHealed(given, name, saved)
 		case isOriginalKnown && given[name] == original[name]:
 			changes = append(changes, original.describe(name)+" (the file has changed)")
 		case current[name] != "" && given.matches(current, name): // a later command has made this change
@@ -92,6 +94,15 @@ func (o *startNetworkOptions) checkUnchanged(c *cli, given settingTexts, saved r
 			"started with " + text.And(unchecked))
 	}
 	return o.checkParams(saved)
+}
+
+// noteIfHealed says so if the command line has a link setting of the start that the user has cleared since.
+func (c *cli) noteIfHealed(given settingTexts, name string, saved record.Network) {
+	links := settings.ParseLinks(param.Setting{Name: name, Value: given[name]})
+	hasEffect := len(record.LinkFaults(links)) > 0
+	if hasEffect && len(saved.SettingsOf(name)) == 0 {
+		c.note("note: %s does not apply, because heal has cleared it", given.describe(name))
+	}
 }
 
 // checkParams refuses a value of --param that differs from the saved one, or from its default.

@@ -92,7 +92,7 @@ var verbs = []handler{
 		example: `{"id":$PEER}`, summary: "release a node's tokens (with a ring)"},
 
 	{verb: wire.VerbConnect, run: inJSON(connectPeer),
-		example: `{"id":$PEER,"addr":"$ADDR"}`, summary: "add a peer"},
+		example: `{"id":$PEER,"addr":"$ADDR"}`, summary: "add a peer; tell both nodes"},
 	{verb: wire.VerbReplace, run: inJSON(replacePeers),
 		example: `[{"id":$PEER,"addr":"$ADDR"}]`, summary: "replace all peers"},
 	{verb: wire.VerbReady, run: inJSON(ready), waits: true,
