@@ -327,5 +327,5 @@ type StopReply struct {
 	// messages, or if the whole network stops. If it is false, the messages that only this node had are lost.
 	HandedOn bool `json:"handed_on"`
 	// Unconfirmed is the number of messages that are not known to be at a peer.
-	Unconfirmed int `json:"unconfirmed,omitempty"`
+	Unconfirmed int `json:"unconfirmed"`
 }

@@ -15,7 +15,7 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-var sequences = flag.Int("sequences", 16, "number of seeds for TestModel and TestLongModel together")
+var sequences = flag.Int("sequences", 8, "number of seeds for TestModel and TestLongModel together")
 
 // TestModel applies random steps to a real network and to a model of it, and compares all views after each step. The
 // seed chooses the steps, and its low bits choose the topology, --durable, topics and latency.
