@@ -82,3 +82,15 @@ func TestRestructureIsAllOrNothing(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, rec, opened.Record())
 }
+
+func TestATopologyThatFitsOnlyTheLiveNodesLeavesOutTheDead(t *testing.T) {
+	t.Parallel()
+	network := newLab(t).start(t, 5)
+	send(t, nodeOf(t, network, 5), unix.SIGKILL)
+
+	cubic := topology.Spec{Kind: topology.Random, Values: map[string]float64{"degree": 3}}
+	report, err := network.Restructure(within(t, patience), cubic)
+	require.NoError(t, err)
+	assert.True(t, report.AreDeadLeftOut)
+	assert.Equal(t, [][2]int{{1, 2}, {1, 3}, {1, 4}, {2, 3}, {2, 4}, {3, 4}}, edges(t, network))
+}

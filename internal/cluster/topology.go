@@ -72,13 +72,7 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 			return err
 		}
 
-		placed := n.record.IDs()
-		next, err := n.restructured(spec, placed)
-		if err != nil && len(dead) > 0 {
-			if onlyLive, liveErr := n.restructured(spec, live); liveErr == nil {
-				placed, next, err = live, onlyLive, nil
-			}
-		}
+		next, placed, err := n.restructuredWithDead(spec, live)
 		if err != nil {
 			return err
 		}
@@ -99,6 +93,22 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 		report.Components, _, err = n.components(ctx, nil)
 	}
 	return report, err
+}
+
+// restructuredWithDead returns the record with the new topology among all nodes or, if that is impossible, among the
+// live ones. placed lists the nodes of the new graph.
+func (n *Network) restructuredWithDead(spec topology.Spec, live []int) (_ record.Network, placed []int, _ error) {
+	all := n.record.IDs()
+	next, err := n.restructured(spec, all)
+	if err == nil || len(live) == len(all) {
+		return next, all, err
+	}
+
+	onlyLive, liveErr := n.restructured(spec, live)
+	if liveErr != nil {
+		return record.Network{}, nil, err
+	}
+	return onlyLive, live, nil
 }
 
 // restructured returns the record with the new topology among some nodes. All other nodes have no peers in it.
