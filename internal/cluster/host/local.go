@@ -133,7 +133,7 @@ func requestStop(ctx context.Context, c *client.Client, request wire.StopRequest
 	silence := time.AfterFunc(maxSilence, cancel)
 	defer silence.Stop()
 
-	return c.StopWithProgress(ctx, request, func(sent int) {
+	return c.Stop(ctx, request, func(sent int) {
 		silence.Reset(maxSilence)
 		if progress != nil {
 			progress(sent)

@@ -199,18 +199,11 @@ func (c *Client) Ready(ctx context.Context) (down []int, err error) {
 }
 
 // Stop makes the node refuse new messages, hand its messages on to its peers, and exit. It returns when the node has
-// handed everything on or has given up; the reply says which.
-func (c *Client) Stop(ctx context.Context, stop wire.StopRequest) (wire.StopReply, error) {
-	var reply wire.StopReply
-	err := c.call(ctx, wire.VerbStop, stop, &reply)
-	return reply, err
-}
-
-// StopWithProgress is like Stop, but calls progress several times a second with wire.StopProgress.Sent. A node of an
-// earlier release reports no progress.
-func (c *Client) StopWithProgress(ctx context.Context, stop wire.StopRequest, progress func(sent int)) (
+// handed everything on or has given up; the reply says which. Meanwhile it calls progress, unless that is nil, several
+// times a second with wire.StopProgress.Sent. A node of an earlier release reports no progress.
+func (c *Client) Stop(ctx context.Context, stop wire.StopRequest, progress func(sent int)) (
 	reply wire.StopReply, _ error) {
-	stop.Progress = true
+	stop.Progress = progress != nil
 	err := c.exchange(ctx, wire.AppendRequest(nil, wire.VerbStop, stop), func() error {
 		for {
 			var line struct {

@@ -96,7 +96,7 @@ func TestCalls(t *testing.T) {
 		"stop": {
 			func(ctx context.Context, c *Client) (any,
 				error) {
-				return c.Stop(ctx, wire.StopRequest{StartID: "r"})
+				return c.Stop(ctx, wire.StopRequest{StartID: "r"}, nil)
 			},
 			`/STOP:{"run":"r"}`, `{"node":4,"unsent":7,"handed_on":true}`,
 			wire.StopReply{Node: 4, Unsent: 7, HandedOn: true},

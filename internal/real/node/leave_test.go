@@ -66,7 +66,7 @@ func TestANodeThatStopsWithAFullOutboxHandsOnWhatWasDropped(t *testing.T) {
 	}
 	stopped := make(chan wire.StopReply, 1)
 	go func() {
-		s, err := one.Stop(ctx(t), wire.StopRequest{StartID: "run-1"})
+		s, err := one.Stop(ctx(t), wire.StopRequest{StartID: "run-1"}, nil)
 		assert.NoError(t, err)
 		stopped <- s
 	}()
@@ -118,7 +118,7 @@ func TestStopTellsWhetherAPeerTookOver(t *testing.T) {
 			}
 			nw.nodes[1].accept(t, test.messages, "x")
 			test.stop.StartID = "run-1"
-			s, err := nw.client(1).Stop(ctx(t), test.stop)
+			s, err := nw.client(1).Stop(ctx(t), test.stop, nil)
 			require.NoError(t, err)
 			assert.Equal(t, test.handedOn, s.HandedOn)
 		})

@@ -32,12 +32,12 @@ func TestOnlyALeaveOrAnEvictionReleasesTokens(t *testing.T) {
 		nw.seesRing(id, 1, 2, 3, 4, 5)
 	}
 	nw.nodes[3].stop() // as by a signal
-	_, err := nw.client(4).Stop(ctx(t), wire.StopRequest{StartID: "run-1", Restarts: true})
+	_, err := nw.client(4).Stop(ctx(t), wire.StopRequest{StartID: "run-1", Restarts: true}, nil)
 	require.NoError(t, err)
 	nw.believes(2, 3, "dead")
 	nw.believes(2, 4, "dead")
 	nw.believes(5, 1, "alive")
-	_, err = nw.client(5).Stop(ctx(t), wire.StopRequest{StartID: "run-1"})
+	_, err = nw.client(5).Stop(ctx(t), wire.StopRequest{StartID: "run-1"}, nil)
 	require.NoError(t, err)
 	nw.seesRing(2, 1, 2, 3, 4)
 
