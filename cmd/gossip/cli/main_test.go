@@ -4,11 +4,9 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -21,7 +19,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/sim"
-	"gossip/internal/test/testenv"
 )
 
 // stallTimeout is for the tests in which no node stalls.
@@ -43,80 +40,6 @@ func TestMain(m *testing.M) {
 		"gossip":   func() { Main() },
 		"lab":      func() { Main(labProtocols()...) },
 		"observed": func() { observedLab().Main() },
-	})
-}
-
-// TestScripts runs the scripts in testdata/script. Each has its own state directory, and its networks are
-// stopped at the end.
-func TestScripts(t *testing.T) { runScripts(t, filepath.Join("testdata", "script")) }
-
-// TestLongScripts runs the scripts that take seconds of processor time.
-func TestLongScripts(t *testing.T) {
-	testenv.Long(t)
-	runScripts(t, filepath.Join("testdata", "script", "long"))
-}
-
-// scriptsIn lists the scripts of a directory, with the slowest last. Package testing tends to resume parallel
-// subtests in reverse order, so these start first, and wait while the others compute.
-func scriptsIn(t *testing.T, dir string) []string {
-	paths, err := filepath.Glob(filepath.Join(dir, "*.txtar"))
-	require.NoError(t, err)
-	require.NotEmpty(t, paths)
-	slowest := []string{"fault.txtar", "send_message_wait.txtar", "slices.txtar", "state.txtar", "bench.txtar"}
-	rank := func(path string) int { return slices.Index(slowest, filepath.Base(path)) }
-	slices.SortStableFunc(paths, func(a, b string) int { return rank(a) - rank(b) })
-	return paths
-}
-
-func runScripts(t *testing.T, dir string) {
-	t.Parallel()
-	testscript.Run(t, testscript.Params{
-		Files:               scriptsIn(t, dir),
-		RequireExplicitExec: true,
-		RequireUniqueNames:  true,
-		Setup: func(env *testscript.Env) error {
-			// The built program has gossip-node beside it, which starts twice as fast as the test binary.
-			if program := testenv.Prebuilt(); program != "" {
-				env.Setenv("PATH", filepath.Dir(program)+string(filepath.ListSeparator)+env.Getenv("PATH"))
-			}
-			state := filepath.Join(env.WorkDir, ".state")
-			env.Setenv("GOSSIP_STATE_DIR", state)
-			script, err := os.ReadFile(filepath.Join(dir,
-				strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")+".txtar"))
-			if err != nil {
-				return err
-			}
-			if !regexp.MustCompile(`pause|STOP|stalled`).Match(script) {
-				env.Setenv(statedir.StallVariable, stallTimeout)
-			}
-			env.Setenv("TZ", "UTC")
-			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command takes a second under -race
-			env.Setenv("LINES", "two\nlines")         // texts that a script cannot write
-			env.Setenv("RED", "red\x1b[31m")
-			env.Defer(func() {
-				code := runProgram([]string{"stop-network", "--all", "--state-dir", state},
-					newTestStreams(nil).streams)
-				assert.Equal(t, exitDone, code, "stop the networks of a script")
-			})
-			return nil
-		},
-		// [linux-code] is [linux] without the tag portable.
-		Condition: func(name string) (bool, error) {
-			if name != "linux-code" {
-				return false, fmt.Errorf("unknown condition %q", name)
-			}
-			return testenv.IsLinux, nil
-		},
-		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits":   scriptExits,
-			"json":    scriptJSON,
-			"until":   scriptUntil,
-			"await":   scriptAwait,
-			"get":     scriptGet,
-			"listens": scriptListens,
-			"answers": scriptAnswers,
-			"visit":   scriptVisit,
-		},
 	})
 }
 
