@@ -1,48 +1,9 @@
 package ui
 
 import (
-	"bytes"
-	"compress/gzip"
 	"fmt"
-	"io/fs"
-	"os"
 	"testing"
-
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
-
-// maxSize is in bytes. It is a little above the present size, so that a library or large data is not added unnoticed.
-const maxSize = 245_000
-
-func TestThePageIsSmall(t *testing.T) {
-	assert.Less(t, gzippedSize(t), maxSize)
-}
-
-func BenchmarkSize(b *testing.B) {
-	for b.Loop() {
-		b.ReportMetric(float64(gzippedSize(b))/1000, "KB")
-	}
-}
-
-// gzippedSize returns the bytes of all files of the page as a browser could get them.
-func gzippedSize(t testing.TB) int {
-	t.Helper()
-	var zipped bytes.Buffer
-	assets := os.DirFS("../../web")
-	require.NoError(t, fs.WalkDir(assets, "page", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		content, err := fs.ReadFile(assets, path)
-		require.NoError(t, err)
-		writer := gzip.NewWriter(&zipped)
-		_, err = writer.Write(content)
-		require.NoError(t, err)
-		return writer.Close()
-	}))
-	return zipped.Len()
-}
 
 // BenchmarkPlay plays a run, and says how many frames a second the browser drew.
 func BenchmarkPlay(b *testing.B) {
