@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph/topo"
@@ -45,7 +47,7 @@ func TestCutNodesOfALongPath(t *testing.T) {
 }
 
 func TestCutAgainstGonum(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g := drawGraph(t, 0, 10)
 		got := Components(g)
 		require.ElementsMatch(t, componentsByGonum(g), got)

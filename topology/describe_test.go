@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph/path"
@@ -111,7 +113,7 @@ func TestDescriptionJSON(t *testing.T) {
 
 // Every figure agrees with gonum's algorithms, or with the definition itself.
 func TestDescribeAgainstGonum(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g := drawGraph(t, 2, 9)
 		e := usualEffort()
 		e.workers = rapid.IntRange(1, 3).Draw(t, "workers")
@@ -133,7 +135,7 @@ func TestDescribeAgainstGonum(t *testing.T) {
 
 // A figure that may take no steps at all must still keep its stated bounds.
 func TestImpatientDescription(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g := drawGraph(t, 3, 14)
 		_, components := labelComponents(g)
 		if g.EdgeCount() == g.Len()*(g.Len()-1)/2 {
@@ -157,7 +159,7 @@ func TestImpatientDescription(t *testing.T) {
 }
 
 func TestBothCountsOfTrianglesAgree(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		oriented := orient(drawGraph(t, 1, 14))
 		require.Equal(t, triangles(oriented), denseTriangles(oriented))
 	})

@@ -3,6 +3,8 @@ package topology
 import (
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -16,7 +18,7 @@ func TestEdgeSetsLikeMap(t *testing.T) {
 	}
 	for name, newSet := range makers {
 		t.Run(name, func(t *testing.T) {
-			rapid.Check(t, func(t *rapid.T) {
+			property.Check(t, func(t *rapid.T) {
 				n := rapid.SampledFrom([]int{2, 5, 20, 63, 64, 65, 130}).Draw(t, "n")
 				const most = 30
 				set, model := newSet(n, most), map[[2]int32]bool{}

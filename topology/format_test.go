@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -33,7 +35,7 @@ func TestFormatFromPath(t *testing.T) {
 
 // Reading a written graph returns the same graph.
 func TestRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g, opts := drawAttributes(t, drawWeights(t, drawGraph(t, 1, 8))), drawOptions(t)
 		for _, format := range allFormats() {
 			var file bytes.Buffer

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -74,7 +76,7 @@ func TestGraphWithoutEdges(t *testing.T) {
 // A graph has exactly the edges that it was made of. A complete graph behaves the same with and without
 // stored edges.
 func TestGraphLikeSet(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(0, 12).Draw(t, "n")
 		ids := slices.Sorted(slices.Values(rapid.SliceOfNDistinct(rapid.IntRange(1, 30), n, n,
 			rapid.ID).Draw(t, "ids")))

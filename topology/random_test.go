@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/test/property"
 	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
@@ -151,7 +152,7 @@ func secondEigenvalue(g *Graph, degree float64) float64 {
 
 // A complement has exactly the edges that the graph lacks.
 func TestComplement(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 20).Draw(t, "n")
 		var edges [][2]int32
 		for b := range n {

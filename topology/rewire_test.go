@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -50,7 +52,7 @@ func TestPlanRewireIgnoresStrangers(t *testing.T) {
 
 // A connected network stays connected, and no node has more than one neighbor more than before.
 func TestPlanRewireProperties(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		before := drawGraph(t, 1, 12)
 		gone := before.ID(rapid.IntRange(0, before.Len()-1).Draw(t, "gone"))
 		g, orphans := withoutNode(t, before, gone), before.NeighborIDs(gone)

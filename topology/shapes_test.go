@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
 	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
@@ -217,7 +218,7 @@ func TestGenerate(t *testing.T) {
 	kinds := Kinds()
 	for _, k := range kinds[:len(kinds)-1] {
 		t.Run(k.Name, func(t *testing.T) {
-			rapid.Check(t, func(t *rapid.T) {
+			property.Check(t, func(t *rapid.T) {
 				given := drawSpec(t, k, 130)
 				s, err := given.Resolved()
 				require.NoError(t, err)

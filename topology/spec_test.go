@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -195,7 +197,7 @@ func followHint(t require.TestingT, s Spec) {
 // Every spec gives a connected graph, or an error with specs that do.
 func TestHintsWork(t *testing.T) {
 	kinds := Kinds()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		k := rapid.SampledFrom(kinds[:len(kinds)-1]).Draw(t, "kind")
 		s := Spec{Kind: k.Name, Values: values(), Seed: rapid.Uint64().Draw(t, "seed")}
 		s.N = rapid.OneOf(rapid.IntRange(-1, 70), rapid.IntRange(-10, 3000), rapid.SampledFrom([]int{

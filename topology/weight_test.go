@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -51,7 +53,7 @@ func TestWithWeightsRefuses(t *testing.T) {
 // An edge has the same weight from both ends, by Weight and by edges. A complete graph with weights is still
 // complete.
 func TestWeightsAreSymmetric(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g := drawGraph(t, 0, 10)
 		if rapid.Bool().Draw(t, "complete") {
 			g = completeGraph(g.Len())

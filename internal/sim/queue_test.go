@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -13,7 +15,7 @@ import (
 // TestQueueIsAStableSort: events come out by time, and those of the same time in the order in which they
 // went in, whatever is pushed meanwhile.
 func TestQueueIsAStableSort(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		q := new(queue)
 		if rapid.Bool().Draw(t, "used before") {
 			q.push(event{at: rapid.Int64Range(0, 1<<62).Draw(t, "left over")})

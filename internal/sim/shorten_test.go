@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
 	"gossip/internal/model/trace"
+	"gossip/internal/test/property"
 	"gossip/topology"
 )
 
@@ -114,7 +115,7 @@ func TestRemovingEventsKeepsTheOrderOfAll(t *testing.T) {
 		}
 		return events
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var q, untouched queue
 		bits := rapid.SampledFrom([]int{0, 3, 9, 17, 25, 40}).Draw(t, "bits")
 		times := rapid.SliceOfN(rapid.Int64Range(0, 1<<bits), 100, 300).Draw(t, "times")

@@ -1,6 +1,7 @@
 // Package test groups the packages that only tests use.
 //
 //	testenv     shared helpers
+//	property    property tests that draw the same cases each time
 //	gossiptest  nodes in virtual time, and the conformance suite that every protocol passes
 //	overlays    two memberships that use only the public API
 //	partstest   protocols that send parts

@@ -5,13 +5,15 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 )
 
 func TestEachAsksEachOnce(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfN(rapid.Int(), 0, 3*Limit).Draw(t, "list")
 		var asked atomic.Int32
 		answers := Each(list, func(i int) int {

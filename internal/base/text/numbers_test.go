@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -61,7 +63,7 @@ func TestSizes(t *testing.T) {
 		_, err := ParseSize(text)
 		assert.Error(t, err, text)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.Int64Range(1, 1<<62).Draw(t, "n")
 		back, err := ParseSize(FormatSize(n))
 		require.NoError(t, err)

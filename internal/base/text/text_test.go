@@ -6,6 +6,8 @@ import (
 	"testing"
 	"unicode"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -15,7 +17,7 @@ func TestWrapped(t *testing.T) {
 	assert.Equal(t, []string{"a bb", "ccc d"}, Wrap(" a bb\nccc  d", 5))
 	assert.Equal(t, []string{"abcdef", "g"}, Wrap("abcdef g", 3), "a word is not broken")
 	assert.Equal(t, []string{""}, Wrap("", 3))
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(rapid.StringMatching(`[a-z]{1,9}`), 1, 40).Draw(t, "words")
 		lines := Wrap(strings.Join(words, " "), 20)
 		assert.Equal(t, words, strings.Fields(strings.Join(lines, " ")))
@@ -68,7 +70,7 @@ func TestPrintable(t *testing.T) {
 }
 
 func TestPrintableIsHarmless(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOf(rapid.Byte()).Draw(t, "bytes")) + rapid.String().Draw(t, "text")
 		shown := Printable(text)
 		assert.Equal(t, -1, strings.IndexFunc(shown, unicode.IsControl))
@@ -77,7 +79,7 @@ func TestPrintableIsHarmless(t *testing.T) {
 }
 
 func TestJSONCarriesEverything(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.String().Draw(t, "text") + "\u009b\u202e\x7f\n<&>"
 		line, err := JSONLine(text)
 		require.NoError(t, err)

@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -85,7 +87,7 @@ func TestAnAdditionThatTheDeleterNeverSaw(t *testing.T) {
 
 // Whoever sees what and when, a counter ends as the sum of the additions after the last deletion.
 func TestACounterIsTheSumSinceItsDeletion(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, want := []*Replica{replica(1), replica(2), replica(3)}, int64(0)
 		some := rapid.SampledFrom(all)
 		for step := range rapid.Int64Range(0, 50).Draw(t, "steps") {

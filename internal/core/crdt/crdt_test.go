@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -238,7 +240,7 @@ func assertSame(t *rapid.T, a, b *Replica, law string) {
 }
 
 func TestMergeLaws(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, added := randomHistory(t, false, func(*Replica) {})
 		a, b, c := all[0], all[1], all[2]
 		assertSame(t, merged(a, b), merged(b, a), "any order")
@@ -251,7 +253,7 @@ func TestMergeLaws(t *testing.T) {
 
 // A delta may be merged twice, and long after it was made.
 func TestLateDeltas(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var late []Delta
 		all, _ := randomHistory(t, false, func(r *Replica) { late = append(late, r.Delta(nil, math.MaxInt)) })
 		r := merged(all...)
@@ -264,7 +266,7 @@ func TestLateDeltas(t *testing.T) {
 }
 
 func TestDeltasAreBoundedAndNeeded(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, _ := randomHistory(t, false, func(*Replica) {})
 		to, from, budget := all[0], all[1], rapid.IntRange(1000, 3000).Draw(t, "budget")
 		var got Delta
@@ -287,7 +289,7 @@ func TestDeltasAreBoundedAndNeeded(t *testing.T) {
 
 // Whenever replicas forget deletions, versions never fall and what is gone stays gone.
 func TestNothingComesBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		before := make(map[*Replica]Delta)
 		all, added := randomHistory(t, true, func(r *Replica) {
 			now, had := r.Delta(nil, math.MaxInt), before[r]
@@ -308,7 +310,7 @@ func TestNothingComesBack(t *testing.T) {
 
 // Forgetting changes nothing if each deletion has seen what it deletes.
 func TestForgettingKeepsTheResult(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, now := []*Replica{replica(1), replica(2), replica(3)}, int64(0)
 		some, want := rapid.SampledFrom(all), map[string]bool{}
 		for step := range rapid.IntRange(0, 40).Draw(t, "steps") {

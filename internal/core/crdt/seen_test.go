@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -26,7 +28,7 @@ func TestRangesAreSets(t *testing.T) {
 		owner := Owner{Node: rapid.Uint32Range(1, 3).Draw(t, "node")}
 		return Seen{ID: ID{owner, after + rapid.Uint64Range(0, 6).Draw(t, "length")}, After: after}
 	})
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, b := rapid.SliceOf(row).Draw(t, "a"), rapid.SliceOf(row).Draw(t, "b")
 		var added ranges
 		hash := uint64(0)
@@ -65,7 +67,7 @@ func restored(d Delta, isLost func(Seen, *Entry) bool) *Replica {
 
 // A replica that has lost pieces keeps the others, deletes nothing at its peers, and gets the pieces back.
 func TestLostPiecesAreFetchedAgain(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, _ := randomHistory(t, true, func(*Replica) {})
 		whole := merged(all[0])
 		content := whole.Delta(nil, math.MaxInt)

@@ -3,6 +3,8 @@ package crdt
 import (
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 )
@@ -22,7 +24,7 @@ func readInPages(r *Replica, c Cursor, size int, between func()) (all []Value) {
 }
 
 func TestPagesAddUpToTheValues(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, _ := randomHistory(t, true, func(*Replica) {})
 		r, size := merged(all...), rapid.IntRange(1, 4).Draw(t, "size")
 		var want []Value

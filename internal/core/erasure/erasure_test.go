@@ -7,10 +7,11 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/test/property"
 )
 
 func TestAnyNeededPiecesRebuildTheText(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringN(1, -1, 2000).Draw(t, "text")
 		needed := rapid.OneOf(rapid.IntRange(1, 8), rapid.IntRange(1, gossip.MaxParts)).Draw(t, "needed")
 		all := make([]int, gossip.MaxParts)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -79,7 +81,7 @@ func orderOf(keys []Key, atATime int) (o keySet) {
 }
 
 func TestOrderedIsLikeASortedSlice(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		order := rapid.SampledFrom(orders()).Draw(rt, "order")
 		n := rapid.IntRange(0, 700).Draw(rt, "keys")
 		rng := rand.New(rand.NewPCG(rapid.Uint64().Draw(rt, "seed"), 1))

@@ -3,13 +3,15 @@ package gossip
 import (
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
 
 // TestPathsAreTheirNodes builds paths in all ways, and compares them with plain lists.
 func TestPathsAreTheirNodes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		lists := rapid.SliceOf(rapid.SliceOfN(rapid.Custom(func(t *rapid.T) NodeID {
 			return NodeID(rapid.IntRange(1, 4).Draw(t, "id"))
 		}), 0, 12)).Draw(t, "lists")

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/test/property"
 	"gossip/internal/test/testenv"
 )
 
@@ -144,7 +145,7 @@ func requireReconciled(t require.TestingT, a, b *Store, d [2]bool) exchange {
 func TestReconcileRandomSets(t *testing.T) {
 	for name, d := range directions() {
 		t.Run(name, func(t *testing.T) {
-			rapid.Check(t, func(rt *rapid.T) {
+			property.Check(t, func(rt *rapid.T) {
 				rng := rand.New(rand.NewPCG(rapid.Uint64().Draw(rt, "seed"), 1))
 				size := rapid.SampledFrom([]int{0, 1, 31, 32, 33, 100, 600, 1500})
 				text := strings.Repeat("x", rapid.SampledFrom([]int{1, 100, 10_000}).Draw(rt, "text"))
@@ -398,7 +399,7 @@ func TestCheckRefusesMalformedReconciliations(t *testing.T) {
 // be limited by that of the request.
 func TestAnyCheckedPacketIsAnswered(t *testing.T) {
 	store := storeOf(randomMessages(rand.New(rand.NewPCG(4, 1)), 300, "x"))
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		key := rapid.Custom(func(t *rapid.T) Key {
 			if rapid.Bool().Draw(t, "known") {
 				return store.At(rapid.IntRange(0, store.Len()-1).Draw(t, "which")).Message.Key

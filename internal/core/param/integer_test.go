@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -36,7 +38,7 @@ func TestWholeDigits(t *testing.T) {
 
 // TestWholeDigitsAreTheNumber compares NormalizeInteger with math/big.
 func TestWholeDigitsAreTheNumber(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[+-]?[0-9]{0,6}\.?[0-9]{0,6}([eE][+-]?[0-9]{1,2})?`).Draw(t, "text")
 		want, isNumber := new(big.Rat).SetString(text)
 		got, ok := NormalizeInteger(text)

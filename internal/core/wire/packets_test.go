@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/test/property"
 )
 
 // emptyNode returns a node that has no messages.
@@ -48,7 +49,7 @@ func TestWhatIsEncodedCanBeDecoded(t *testing.T) {
 		require.Equal(t, AppendPacket(nil, *got), AppendPacket(nil, *again))
 	}
 	for _, kind := range encodedKinds() {
-		rapid.Check(t, func(t *rapid.T) { check(t, kind) })
+		property.Check(t, func(t *rapid.T) { check(t, kind) })
 		require.True(t, seen[kind], "a %s was drawn", kind)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/core/erasure"
 	"gossip/internal/core/gossip"
+	"gossip/internal/test/property"
 )
 
 // rawBody is a body that is written as it is.
@@ -88,7 +89,7 @@ func TestTheLinesOfParts(t *testing.T) {
 }
 
 func TestAnyPartSurvivesTheWire(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringN(1, -1, 3000).Draw(t, "text")
 		needed := rapid.OneOf(rapid.IntRange(1, 4), rapid.IntRange(1, gossip.MaxParts)).Draw(t, "needed")
 		p := partOf(text, rapid.IntRange(0, gossip.MaxParts-1).Draw(t, "index"), needed)

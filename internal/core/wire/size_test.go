@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/protocol/aggregate"
+	"gossip/internal/test/property"
 )
 
 // packets draws packets of all encodedKinds.
@@ -154,7 +155,7 @@ func syncs() *rapid.Generator[gossip.SyncPacket] {
 }
 
 func TestSizeIsThatOfTheLine(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := packets().Draw(t, "packet")
 		line := AppendPacket(nil, p)
 		require.Equal(t, len(line), Size(p), "%s", line)
@@ -174,7 +175,7 @@ func TestSizeAllocatesNothing(t *testing.T) {
 
 // Sums and weights are the same to the last bit after a trip over a link.
 func TestSharesRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := packets().Filter(func(p gossip.Packet) bool { return p.Kind.Aggregates() }).Draw(t, "packet")
 		q, err := parseLine(AppendPacket(nil, p))
 		require.NoError(t, err)

@@ -15,6 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/test/property"
 )
 
 func TestParseNew(t *testing.T) {
@@ -99,7 +100,7 @@ func texts() *rapid.Generator[string] {
 }
 
 func TestRelayRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		path := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) gossip.NodeID {
 			return gossip.NodeID(rapid.IntRange(1, gossip.MaxNodeID).Draw(t, "id"))
 		}), 1, 20).Draw(t, "path")
@@ -122,7 +123,7 @@ func TestRelayRoundTrip(t *testing.T) {
 }
 
 func TestAppendStringIsASCIIAndJSON(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := texts().Draw(t, "text")
 		out := AppendString(nil, s)
 		for _, c := range out {

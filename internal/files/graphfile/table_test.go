@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -277,7 +279,7 @@ func TestBadTables(t *testing.T) {
 
 // The numbering must not depend on the order of the lines.
 func TestCompareNamesIsATotalOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		names := rapid.SliceOfNDistinct(rapid.StringOfN(rapid.RuneFrom([]rune("019a-")), 0, 4, -1), 2, 8,
 			rapid.ID[string]).Draw(t, "names")
 		slices.SortFunc(names, compareNames)

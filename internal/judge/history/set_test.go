@@ -4,12 +4,14 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 )
 
 func TestSetAgreesWithLists(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		indexes := rapid.SliceOf(rapid.Int32Range(0, 30))
 		a, b := indexes.Draw(t, "a"), indexes.Draw(t, "b")
 		where := func(keep func(inA, inB bool) bool) Set {

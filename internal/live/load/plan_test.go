@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/model/filler"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/property"
 )
 
 func TestPresetMessages(t *testing.T) {
@@ -39,7 +40,7 @@ func TestPresetMessages(t *testing.T) {
 
 // The clients together publish each message once, evenly spaced, and all texts have the planned length.
 func TestSource(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := Plan{Messages: rapid.IntRange(1, 300).Draw(t, "messages"),
 			Size: rapid.IntRange(5, 5000).Draw(t, "size"), tag: "run"}
 		clients := rapid.IntRange(1, 40).Draw(t, "clients")

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/flags"
+	"gossip/internal/test/property"
 )
 
 // copyBy is an arrival after some ms by a path.
@@ -152,7 +153,7 @@ func TestJSONHasNoNull(t *testing.T) {
 
 // TestAnyTree compares the figures of random trees with redundant copies with what they were made of.
 func TestAnyTree(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(t, "nodes")
 		paths := []*gossip.Path{gossip.NewPath([]gossip.NodeID{1})}
 		live := []Node{{ID: 1, Arrivals: []Arrival{{Path: paths[0]}}}}

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -88,7 +90,7 @@ func allNames() []string {
 }
 
 func TestParseReadsWhatStringWrites(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		clock := rapid.SampledFrom([]Clock{{}, {Round: time.Second}, {Round: 1}}).Draw(t, "clock")
 		f := someFault(t, 1_000_000, clock, allNames()...)
 		read, err := Parse(f.String(), clock)
@@ -98,7 +100,7 @@ func TestParseReadsWhatStringWrites(t *testing.T) {
 }
 
 func TestFormatWritesEveryDuration(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		d := time.Duration(rapid.Int64Min(0).Draw(t, "ns"))
 		read, err := Clock{}.Parse(Clock{}.Format(d))
 		require.NoError(t, err)
@@ -109,7 +111,7 @@ func TestFormatWritesEveryDuration(t *testing.T) {
 // TestTimelinesHoldTogether checks what the comments of Timeline and Change say, for any accepted plan.
 func TestTimelinesHoldTogether(t *testing.T) {
 	accepted := 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(t, "n")
 		var p Plan
 		for range rapid.IntRange(0, 8).Draw(t, "faults") {
@@ -200,7 +202,7 @@ func checkIDs(t *rapid.T, list []int, n int) {
 // same number alive with every seed.
 func TestNobodyIsLeftExactlyWhereItIsRefused(t *testing.T) {
 	refused := 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 6).Draw(t, "n")
 		way := rapid.SampledFrom([]Selection{Named, Percentage}).Draw(t, "way")
 		var p Plan

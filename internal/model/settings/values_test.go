@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -134,7 +136,7 @@ func TestValuesAreNumbers(t *testing.T) {
 
 // Every accepted value is valid JSON, and Parse reads its text as the same value.
 func TestWhatIsShownIsRead(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		domains := []Domain{DomainOf(Whole), DomainOf(Decimal), DomainOf(DurationValue)}
 		domain := rapid.SampledFrom(domains).Draw(t, "scale")
 		text := rapid.StringMatching(`-?[0-9]{0,4}(\.[0-9]{0,3})?(e-?[0-9])?(ms|s|m)?`+

@@ -8,8 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/core/gossip"
 	"pgregory.net/rapid"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/test/property"
 )
 
 const ms = time.Millisecond
@@ -58,7 +60,7 @@ func TestOthersGetTheShareOfADroppedFlow(t *testing.T) {
 
 // The reference keeps the remaining bytes of every packet, and serves the first one of each flow.
 func TestQueueAgreesWithAFluidModel(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		type packet struct {
 			id        int
 			remaining float64

@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -86,7 +88,7 @@ func TestOneReachedOfManySendsNothing(t *testing.T) {
 // TestPredictionsAreChances checks for random questions that chances are from 0 to 1, and that numbers of
 // packets are finite and not negative.
 func TestPredictionsAreChances(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		q := Question{
 			Nodes: rapid.IntRange(MinNodes, 1_000_000).Draw(t, "nodes"),
 			Loss:  rapid.Float64Range(0, MaxChance).Draw(t, "loss"),

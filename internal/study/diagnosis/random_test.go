@@ -13,11 +13,12 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/agentlog"
+	"gossip/internal/test/property"
 )
 
 func TestAnyEventsGiveAReport(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		logs := agentlog.Logs{Pools: rapid.SliceOfN(rapid.Custom(drawPool), 1, 2).Draw(t, "pools")}
 		r := Diagnose(logs, Options{Members: rapid.SampledFrom([]int{0, 0, 1, 50}).Draw(t, "members")})
 

@@ -13,13 +13,14 @@ import (
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
+	"gossip/internal/test/property"
 )
 
 // TestAFaultThatTouchesNothingHasAReason adds one fault to random settings, and compares the runs with and without it.
 // Package report turns each reason into a note.
 func TestAFaultThatTouchesNothingHasAReason(t *testing.T) {
 	for _, info := range catalog.Protocols() {
-		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
+		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			without := append(drawSettings(t, info), "--runs", "1", "--trace-hash")
 			added := drawDoubtfulFault(t, slices.Contains(without, "--synchronous"))
 			with := slices.Concat(without, []string{"--fault", added})
@@ -47,7 +48,7 @@ func TestAFaultThatTouchesNothingHasAReason(t *testing.T) {
 // TestAFaultWithAReasonChangesNoPacket checks the converse. Its protocols have no cycles, whose number would depend on
 // the length of the run.
 func TestAFaultWithAReasonChangesNoPacket(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		oneOf := func(label string, choices ...string) string { return rapid.SampledFrom(choices).Draw(t, label) }
 		settings := strings.Fields("-n 6 --runs 1 --seed 1 --from 1 --until 20s " +
 			oneOf("topology", "line", "star") + " --protocol " + oneOf("protocol", "flood", "dedup", "plumtree") +

@@ -13,12 +13,13 @@ import (
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
+	"gossip/internal/test/property"
 )
 
 // TestInvariants checks the section "What always holds" of doc/reference/simulator.md on random settings and faults.
 func TestInvariants(t *testing.T) {
 	for _, info := range catalog.Protocols() {
-		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
+		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			words := drawSettings(t, info)
 			d, err := ParseDesign(words...)
 			if err != nil {

@@ -12,12 +12,13 @@ import (
 
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
+	"gossip/internal/test/property"
 )
 
 // forDrawnRuns checks a property for runs of every protocol with random settings.
 func forDrawnRuns(t *testing.T, check func(*rapid.T, sim.Config)) {
 	for _, info := range catalog.Protocols() {
-		t.Run(info.Name, rapid.MakeCheck(func(t *rapid.T) {
+		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			draw := rapid.Custom(func(t *rapid.T) []string { return drawSettings(t, info) })
 			areValid := func(words []string) bool {
 				_, err := ParseDesign(words...)
@@ -59,7 +60,7 @@ func timeUnitOf(cfg sim.Config) time.Duration {
 // minTickFor returns the Request.MinTick for a run of some length. A short test cannot afford thousands of samples.
 func minTickFor(length time.Duration) time.Duration {
 	const samplesOfShortTest = 10
-	if testing.Short() {
+	if !property.IsThorough() {
 		return length / samplesOfShortTest
 	}
 	return 0

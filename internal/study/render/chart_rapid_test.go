@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -50,7 +52,7 @@ func anyChart() *rapid.Generator[Chart] {
 // TestAnyFloatsDraw: any numbers are drawn or refused. Everything drawn is on the page, and the curves are in
 // the plot.
 func TestAnyFloatsDraw(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) { requireDrawn(t, anyChart().Draw(t, "chart")) })
+	property.Check(t, func(t *rapid.T) { requireDrawn(t, anyChart().Draw(t, "chart")) })
 }
 
 func TestChartsThatWereNotDrawn(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 )
@@ -132,7 +134,7 @@ func TestEndsOfTheXAxis(t *testing.T) {
 // TestTicksAreFewAndInOrder: for any range, the ticks with labels ascend and are in the range. There are at
 // most two more than asked for.
 func TestTicksAreFewAndInOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		low := rapid.Float64Range(-1e9, 1e9).Draw(t, "low")
 		high := low + rapid.Float64Range(1e-3, 1e9).Draw(t, "extent")
 		most := rapid.IntRange(2, 12).Draw(t, "most")

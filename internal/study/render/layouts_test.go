@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/test/property"
 	"gossip/topology"
 )
 
@@ -140,7 +141,7 @@ func checkLabels(t requireT, s *scene) {
 
 // TestAnyGraphOfAnyKind draws random graphs, with gaps in their ids, and says that they are of a random kind.
 func TestAnyGraphOfAnyKind(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(rt, "n")
 		pair := rapid.Custom(func(rt *rapid.T) [2]int {
 			return [2]int{rapid.IntRange(1, n).Draw(rt, "a"), rapid.IntRange(1, n).Draw(rt, "b")}

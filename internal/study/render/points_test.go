@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -22,7 +24,7 @@ func somePoints(t *rapid.T) []point {
 }
 
 func TestMinDistanceIsThatOfAllPairs(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		points := somePoints(t)
 		want := math.Inf(1)
 		for i := range points {
@@ -35,7 +37,7 @@ func TestMinDistanceIsThatOfAllPairs(t *testing.T) {
 }
 
 func TestRasterFindsAllThatIsNear(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		points := somePoints(t)
 		cell := rapid.Float64Range(0.1, 10).Draw(t, "cell")
 		grid := newPointGrid(points, cell)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/property"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -119,7 +121,7 @@ func TestAChartThatDoesNotFitGrows(t *testing.T) {
 }
 
 func TestAnyFloatsDrawAtAnySize(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c, side := anyChart().Draw(t, "chart"), rapid.Float64Range(1, 25)
 		c.Size = Size{side.Draw(t, "width"), side.Draw(t, "height"), "in"}
 		requireDrawn(t, c)

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/property"
 )
 
 // anyWords draws the arguments of a small experiment, with the flags that choose its rows and its plot.
@@ -61,7 +62,7 @@ func anyWords(t *rapid.T) []string {
 // TestAnyRowsAreShownOrRefused checks that flags are either refused before the runs, or give a table in each format and
 // a plot. A plot may only fail for lack of values.
 func TestAnyRowsAreShownOrRefused(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		words := anyWords(rt)
 		rt.Logf("gossip simulate %q", words)
 		d, err := parsePlotDesign(settings.Simulate, words)

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/test/gossiptest"
+	"gossip/internal/test/property"
 )
 
 // randomEdges returns a random connected graph: a circle, so that each node has at least 2 peers, and some
@@ -34,7 +35,7 @@ func randomEdges(t *rapid.T) []gossiptest.Edge {
 }
 
 func TestFloodRecordsRelayLimitTimesDegreePaths(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		edges := randomEdges(rt)
 		net := gossiptest.NewNetwork(t, Flood, "", rapid.Uint64().Draw(rt, "seed"), edges)
 		r := rapid.IntRange(1, 4).Draw(rt, "relays")
@@ -64,7 +65,7 @@ func TestFloodOnALineReachesTheEnds(t *testing.T) {
 }
 
 func TestEveryMessageReachesEveryNodeAfterTheLinksHeal(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		edges := randomEdges(rt)
 		net := gossiptest.NewNetwork(t, Flood, "", rapid.Uint64().Draw(rt, "seed"), edges)
 		var keys []gossip.Key
