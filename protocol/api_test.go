@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -14,6 +16,7 @@ import (
 // TestTheAPIOnlyGrows compares the exported declarations with testdata/api.txt. Add lines to that file, but never
 // remove or change one, and add no method to an interface that users implement.
 func TestTheAPIOnlyGrows(t *testing.T) {
+	testenv.DependOnSources(t)
 	var lines []string
 	for _, path := range []string{"gossip/protocol", "gossip/protocol/protocoltest", "gossip/cmd/gossip/cli"} {
 		doc, err := exec.Command("go", "doc", "-all", path).Output()

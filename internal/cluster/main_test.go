@@ -19,6 +19,7 @@ import (
 	"gossip/internal/real/client"
 	"gossip/internal/real/keytls"
 	"gossip/internal/real/node"
+	"gossip/internal/test/testenv"
 )
 
 // TestMain makes the test binary serve as the gossip program, too. The networks of the tests consist of
@@ -34,6 +35,7 @@ func TestMain(m *testing.M) {
 	}
 	// Under the race detector a process sleeps for a second before it exits, unless told otherwise.
 	_ = os.Setenv("GORACE", "atexit_sleep_ms=0")
+	testenv.RaiseParallelism()
 	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
 		// Only now: while tests run in parallel, each has children that have just ended.
 		if left := zombies(); len(left) > 0 {

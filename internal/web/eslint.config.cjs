@@ -1,5 +1,5 @@
-// The rules of make lint for the scripts of the page. Its packages are found through NODE_PATH, so that the
-// checkout needs no node_modules.
+// The rules of make lint for the scripts of the page. The packages are those of .ci/package.json, which Node.js
+// finds through NODE_PATH.
 const js = require('@eslint/js');
 const globals = require('globals');
 

@@ -21,6 +21,7 @@ import (
 // platform lacks. It only checks types, because compiling all dependencies would take minutes.
 func TestLongProgramsHaveValidTypesWith32Bits(t *testing.T) {
 	testenv.Long(t)
+	testenv.DependOnSources(t)
 	files, parsed := token.NewFileSet(), make(map[string]*ast.File)
 	for _, arch := range []string{"386", "arm"} {
 		out, err := output(t.Context(), platform{"linux", arch}.environment(),

@@ -10,6 +10,8 @@ import (
 	"sync"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -66,6 +68,7 @@ var listModule = sync.OnceValues(func() ([]byte, error) {
 // packages lists the packages of this module.
 func packages(t *testing.T) []listedPackage {
 	t.Helper()
+	testenv.DependOnSources(t)
 	out, err := listModule()
 	require.NoError(t, err)
 	var all []listedPackage

@@ -19,6 +19,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/sim"
+	"gossip/internal/test/testenv"
 )
 
 // stallTimeout is for the tests in which no node stalls.
@@ -36,12 +37,17 @@ func TestMain(m *testing.M) {
 	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {
 		panic(err)
 	}
-	testscript.Main(m, map[string]func(){
+	testscript.Main(withPrograms{m}, map[string]func(){
 		"gossip":   func() { Main() },
 		"lab":      func() { Main(labProtocols()...) },
 		"observed": func() { observedLab().Main() },
 	})
 }
+
+// withPrograms runs the tests so that they can call testenv.Program.
+type withPrograms struct{ tests *testing.M }
+
+func (w withPrograms) Run() int { return testenv.Run(w.tests) }
 
 // testStreams are streams that a test can read.
 type testStreams struct {

@@ -47,6 +47,17 @@ func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
 }
 
+// CI runs make test. It notices a test that fails under plain go test only as long as make adds nothing to that.
+func TestMakeTestIsPlainGoTest(t *testing.T) {
+	t.Parallel()
+	makefile := readProjectFile(t, "Makefile")
+	assert.Contains(t, makefile, "\nTEST = $(GO) test$(if $(COUNT), -count=$(COUNT))\n")
+	assert.Regexp(t, `(?m)^test: ##.*\n\t\$\(TEST\) \./\.\.\.\n\n`, makefile)
+
+	exports := regexp.MustCompile(`(?m)^[^#\n]*\bexport\b.*`).FindAllString(makefile, -1)
+	assert.Equal(t, []string{"ci: export COUNT = 1"}, exports)
+}
+
 // TestManualLinks checks that every link has a target, that a link to a page shows its title, and that every page is
 // in an index: the guides in the README, and the others in doc/README.md.
 func TestManualLinks(t *testing.T) {

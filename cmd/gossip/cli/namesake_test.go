@@ -17,6 +17,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"gossip/internal/model/flags"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -167,13 +168,20 @@ func TestParamsNamedLikeSettingsChangeNoSetting(t *testing.T) {
 	assert.Equal(t, results, repeated)
 }
 
-func TestEachNamesakeCanBeSwept(t *testing.T) {
+func TestNamesakesCanBeSwept(t *testing.T) {
 	t.Parallel()
-	names := namesakes()
-	if testing.Short() { // each name takes a process
-		names = strings.Fields("per against loss topology protocol path from runs low time namesake_sum with-hyphen")
-	}
+	names := "per against loss topology protocol path from runs low time namesake_sum with-hyphen"
+	sweepNamesakes(t, strings.Fields(names))
+}
 
+func TestLongEachNamesakeCanBeSwept(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	sweepNamesakes(t, namesakes())
+}
+
+// sweepNamesakes sweeps a parameter with each of the names, in a process of its own.
+func sweepNamesakes(t *testing.T, names []string) {
 	for _, name := range names {
 		plot := filepath.Join(t.TempDir(), "plot.csv")
 		table := lab(t, []string{name}, append(slices.Clone(namesakeRun), "--param", name+"=3,5",

@@ -46,7 +46,7 @@ func realMetrics(t *testing.T, words ...string) map[string]float64 {
 	require.NoError(t, err)
 	d, err := experiment.NewDesign(sweep)
 	require.NoError(t, err)
-	realrun.Prepare(d, false, realrun.NodeOptions{Program: testenv.Prebuilt()})
+	realrun.Prepare(d, false, realrun.NodeOptions{Program: testenv.ProgramUnlessInstrumented(t)})
 	runs, err := d.MakeRuns(t.Context(), nil)
 	require.NoError(t, err)
 	for m, value := range runs[0].Values {

@@ -41,13 +41,14 @@ func scriptsIn(t *testing.T, dir string) []string {
 
 func runScripts(t *testing.T, dir string) {
 	t.Parallel()
+	program := testenv.ProgramUnlessInstrumented(t)
 	testscript.Run(t, testscript.Params{
 		Files:               scriptsIn(t, dir),
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Setup: func(env *testscript.Env) error {
 			// The built program has gossip-node beside it, which starts twice as fast as the test binary.
-			if program := testenv.Prebuilt(); program != "" {
+			if program != "" {
 				env.Setenv("PATH", filepath.Dir(program)+string(filepath.ListSeparator)+env.Getenv("PATH"))
 			}
 			state := filepath.Join(env.WorkDir, ".state")

@@ -2,20 +2,15 @@ package ui
 
 import (
 	"os"
-	"path/filepath"
 	"sync"
 
 	"github.com/stretchr/testify/assert"
 )
 
-// axeSource is the script of axe-core, or nil if NODE_PATH does not have the package.
+// axeSource is the script of axe-core, or nil if the package is not installed.
 var axeSource = sync.OnceValue(func() []byte {
-	for _, dir := range filepath.SplitList(os.Getenv("NODE_PATH")) {
-		if source, err := os.ReadFile(filepath.Join(dir, "axe-core", "axe.min.js")); err == nil {
-			return source
-		}
-	}
-	return nil
+	source, _ := os.ReadFile("../../../.ci/node_modules/axe-core/axe.min.js")
+	return source
 })
 
 // checkAccessibility applies all default rules of axe-core, which include those of WCAG 2.1 AA, to what the page
@@ -24,7 +19,7 @@ func (p tab) checkAccessibility() {
 	p.Helper()
 	assert.True(p, value[bool](p, "document.documentElement.scrollWidth <= innerWidth"), "the page is too wide")
 	if axeSource() == nil {
-		p.Log("axe-core is not in NODE_PATH, so its rules are not checked")
+		p.Log("the rules of axe-core are not checked; install it with: npm ci --prefix .ci")
 		return
 	}
 	if value[bool](p, "typeof axe === 'undefined'") {

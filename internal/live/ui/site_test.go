@@ -28,6 +28,7 @@ func TestLongTheSite(t *testing.T) {
 	require.NoError(t, os.Mkdir(lessons, 0o700))
 	writeSmallLesson(t, filepath.Join(lessons, "my line.toml"), "topology=line&num-nodes=3", "topology=file line.txt")
 	require.NoError(t, os.WriteFile(filepath.Join(lessons, "line.txt"), []byte("1 2\n2 3\n"), 0o600))
+	testenv.DependOnSources(t)
 	out, err := exec.CommandContext(t.Context(), "make", "-C", "../../..", "site", "SITE="+dir).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	assert.FileExists(t, filepath.Join(dir, ".nojekyll"))

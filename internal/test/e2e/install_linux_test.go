@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,11 +17,15 @@ import (
 	"gossip/internal/test/testenv"
 )
 
+// releaseSettings are those of make build. With them, builds in different directories share Go's build cache.
+var releaseSettings = []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath"}
+
 // shell runs a command in a directory, as somebody who has no make around it, and returns its output.
 func shell(t *testing.T, dir string, words ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), words[0], words[1:]...)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	cmd.Dir = dir
+	cmd.Env = slices.Concat(os.Environ(), releaseSettings, []string{"MAKEFLAGS=", "MAKELEVEL="})
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, "%s: %s", words, out)
 	return string(out)
@@ -59,8 +64,7 @@ func TestLongInstallation(t *testing.T) {
 
 	sub(t, "go install", func(l *lab) {
 		source, prefix := clone(l), l.TempDir()
-		shell(l.T, source, "env", "GOBIN="+filepath.Join(prefix, "bin"),
-			"go", "install", "-buildvcs=auto", "./cmd/gossip") // the default, unless GOFLAGS has another
+		shell(l.T, source, "env", "GOBIN="+filepath.Join(prefix, "bin"), "go", "install", "./cmd/gossip")
 		require.NoError(l, os.RemoveAll(source))
 		use(l, prefix, "gossip")
 	})

@@ -33,8 +33,8 @@ func TestAKilledStartLeavesNothing(t *testing.T) {
 	require.NoError(t, starter.Process.Kill())
 	_ = starter.Wait()
 	testenv.Until(t, func() error {
-		all, err := exec.Command("ps", "-eo", "args").Output()
-		if left := strings.Count(string(all), "--network "+network); err == nil && left > 0 {
+		all, err := testenv.CommandLines()
+		if left := strings.Count(strings.Join(all, "\n"), "--network "+network); err == nil && left > 0 {
 			err = fmt.Errorf("%d nodes are left", left)
 		}
 		return err

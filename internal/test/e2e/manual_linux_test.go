@@ -132,7 +132,7 @@ func inNetworkNamespace(t *testing.T, program string) bool {
 	}
 	cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(t.Name(), "/", "$/^")+"$",
 		fmt.Sprint("-update=", *update))
-	cmd.Env = append(os.Environ(), namespaceVariable+"=1", "GOSSIP_TEST_PROGRAM="+program)
+	cmd.Env = append(os.Environ(), namespaceVariable+"=1", testenv.ProgramVariable+"="+program)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWNET}
 	if os.Geteuid() != 0 {
 		cmd.SysProcAttr.Cloneflags |= unix.CLONE_NEWUSER

@@ -30,9 +30,10 @@ func (r *reader) prepareGo() {
 	require.NoError(r, os.Symlink(root, filepath.Join(r.dir, "..", "gossip")))
 	var env map[string]string
 	require.NoError(r, json.Unmarshal(goCommand(r.T, "env", "-json"), &env))
-	for _, name := range []string{"GOCACHE", "GOMODCACHE", "GOFLAGS", "CGO_ENABLED"} {
+	for _, name := range []string{"GOCACHE", "GOMODCACHE"} {
 		r.env = append(r.env, name+"="+env[name])
 	}
+	r.env = append(r.env, releaseSettings...)
 	r.env = append(r.env, "GOPROXY=off", "GOSUMDB=off")
 	require.NoError(r, r.shell("go telemetry off").Run()) // its process would write to HOME after the test
 }

@@ -1,19 +1,22 @@
 package testenv
 
 import (
+	"flag"
 	"strings"
 	"testing"
 )
 
-// Long marks a long test. It skips the test under the flag -short, with which "make test" runs. "make test-long"
-// selects the long tests by name, so the name must begin with TestLong.
+// Long marks a long test, which runs only if the flag -run selects it. "make test-long" selects the long tests by
+// name, so the name must begin with TestLong.
 func Long(t testing.TB) {
 	t.Helper()
 	if !isLong(t) {
 		t.Fatalf("no make target would run %s: the name of a long test must begin with TestLong", t.Name())
 	}
-	if testing.Short() {
-		t.Skip("a long test: make test-long runs it")
+
+	isSelected := flag.Lookup("test.run").Value.String() != ""
+	if !isSelected || testing.Short() {
+		t.Skip("a long test: select it with -run and without -short, or use make test-long")
 	}
 }
 

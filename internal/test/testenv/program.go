@@ -1,19 +1,22 @@
 package testenv
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"slices"
+	"strconv"
 	"sync"
 	"testing"
 )
 
-// programVariable is the environment variable with the path of an already built gossip program, which has gossip-node
-// beside it. The Makefile sets it, so that all packages share one build.
-const programVariable = "GOSSIP_TEST_PROGRAM"
+// ProgramVariable is the environment variable with the path of a gossip program that Program returns instead of
+// building one. A test sets it when it runs the test binary again.
+const ProgramVariable = "GOSSIP_TEST_PROGRAM"
 
 var buildDir string // the directory for the built programs; set by Run
 
@@ -27,41 +30,54 @@ func Run(m *testing.M) int {
 	defer os.RemoveAll(dir)
 
 	buildDir = dir
-	_ = os.Unsetenv("GOGC") // the Makefile raises GOGC for the tests, but the programs must run as they do for users
+	RaiseParallelism()
 	return m.Run()
+}
+
+// RaiseParallelism lets at least 8 tests run at once, unless the flag -parallel is given. It is for the TestMain of a
+// package whose tests mostly wait, for example for other processes.
+func RaiseParallelism() {
+	tests := max(8, runtime.GOMAXPROCS(0))
+	if err := flag.Set("test.parallel", strconv.Itoa(tests)); err != nil {
+		panic(err)
+	}
 }
 
 // Program returns the path of the gossip program, which has gossip-node beside it. Both are built once,
 // without the race detector, which would make their processes several times as large and as slow.
 func Program(t testing.TB) string {
 	t.Helper()
-	if path := os.Getenv(programVariable); path != "" {
+	if path := os.Getenv(ProgramVariable); path != "" {
 		return path
 	}
 
 	if buildDir == "" {
 		t.Fatal("the TestMain of this package must call testenv.Run")
 	}
+	DependOnSources(t)
 	if err := build(); err != nil {
 		t.Fatal(err)
 	}
 	return filepath.Join(buildDir, "gossip")
 }
 
-// Prebuilt returns the gossip program that make has built, or "" if there is none. It also returns "" under the race
-// detector and while coverage is measured. The prebuilt program is not instrumented, so the test binary must run then.
-func Prebuilt() string {
+// ProgramUnlessInstrumented is like Program, but returns "" under the race detector and while coverage is measured.
+// The built program is not instrumented, so the test binary must act as gossip then.
+func ProgramUnlessInstrumented(t testing.TB) string {
+	t.Helper()
 	info, ok := debug.ReadBuildInfo()
 	isRace := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 	if isRace || testing.CoverMode() != "" {
 		return ""
 	}
-	return os.Getenv(programVariable)
+	return Program(t)
 }
 
+// build builds the programs. It needs no git, and omits the debug information, which takes half the time of linking.
 var build = sync.OnceValue(func() error {
-	out, err := exec.Command("go", "build", "-race=false", "-o", buildDir+"/", "gossip/cmd/...").CombinedOutput()
-	if err != nil {
+	cmd := exec.Command("go", "build", "-race=false", "-buildvcs=false", "-ldflags=-w", "-o", buildDir+"/", "./cmd/...")
+	cmd.Dir = moduleRoot
+	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("build the programs: %w\n%s", err, out)
 	}
 	return nil

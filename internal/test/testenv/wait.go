@@ -2,9 +2,6 @@ package testenv
 
 import (
 	"context"
-	"os/exec"
-	"strconv"
-	"strings"
 	"testing"
 	"time"
 )
@@ -33,15 +30,4 @@ func Until(t testing.TB, check func() error) {
 		case <-time.After(pause):
 		}
 	}
-}
-
-// IsRunning reports whether a process is running. A zombie, which has ended but whose exit status has not been
-// collected yet, does not count as running.
-func IsRunning(pid int) bool {
-	state, err := exec.Command("ps", "-o", "stat=", "-p", strconv.Itoa(pid)).Output()
-	if err != nil {
-		return false
-	}
-	isZombie := strings.HasPrefix(strings.TrimSpace(string(state)), "Z")
-	return !isZombie
 }
