@@ -81,10 +81,15 @@ func drawSettings(t *rapid.T, info gossip.ProtocolInfo) []string {
 const rounding = 1e-9
 
 func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
+	// Overlapping exchanges can take the values of averaging out of the range of the inputs, which are positive here.
+	mayOvershoot := cfg.Protocol.Info().Name == "averaging" && r.End != trace.Converged
+
 	m := make(map[string]float64)
 	for metric, value := range r.Values {
 		m[metric.Name] = value
-		require.GreaterOrEqual(t, value, 0.0, metric.Name)
+		if metric.Name != "estimate" || !mayOvershoot {
+			require.GreaterOrEqual(t, value, 0.0, metric.Name)
+		}
 		if metric.Unit == "fraction" {
 			require.LessOrEqual(t, value, 1+rounding, metric.Name)
 		}
