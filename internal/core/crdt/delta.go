@@ -240,7 +240,7 @@ func (r *Replica) Merge(d Delta) (changed []string) {
 
 	for _, e := range d.Entries {
 		r.clock = max(r.clock, e.Time)
-		isKnown := r.seen.covers(seenOf(e)) || r.entries.byID.Has(e) // a faulty peer may list an entry twice
+		isKnown := r.seen.covers(seenOf(e)) || r.entries.has(e) // a faulty peer may list an entry twice
 		if isKnown {
 			continue
 		}

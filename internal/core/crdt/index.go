@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 )
 
 // index holds the entries of a replica in three orders. Each change takes logarithmic time, and a clone
@@ -17,12 +17,11 @@ type index struct {
 }
 
 func newIndex() index {
-	const degree = 16
-	free := btree.NewFreeListG[*Entry](0) // no free list, because a simulation may have a million replicas
+	options := btree.Options{Degree: 16, NoLocks: true}
 	return index{
-		byKey:      btree.NewWithFreeListG(degree, lessByKey, free),
-		byID:       btree.NewWithFreeListG(degree, lessByID, free),
-		tombstones: btree.NewWithFreeListG(degree, lessByTime, free),
+		byKey:      btree.NewBTreeGOptions(lessByKey, options),
+		byID:       btree.NewBTreeGOptions(lessByID, options),
+		tombstones: btree.NewBTreeGOptions(lessByTime, options),
 	}
 }
 
@@ -51,14 +50,14 @@ func lessByTime(a, b *Entry) bool {
 }
 
 func (x index) clone() index {
-	return index{byKey: x.byKey.Clone(), byID: x.byID.Clone(), tombstones: x.tombstones.Clone()}
+	return index{byKey: x.byKey.Copy(), byID: x.byID.Copy(), tombstones: x.tombstones.Copy()}
 }
 
 func (x index) insert(e *Entry) {
-	x.byKey.ReplaceOrInsert(e)
-	x.byID.ReplaceOrInsert(e)
+	x.byKey.Set(e)
+	x.byID.Set(e)
 	if e.isTombstone() {
-		x.tombstones.ReplaceOrInsert(e)
+		x.tombstones.Set(e)
 	}
 }
 
@@ -70,6 +69,12 @@ func (x index) remove(e *Entry) {
 	}
 }
 
+// has reports whether the index has an entry with the ID of e.
+func (x index) has(e *Entry) bool {
+	_, exists := x.byID.Get(e)
+	return exists
+}
+
 // from yields the entries in the order of byKey, from the key, class and element of w to the end of the index. To start
 // at the first entry of a key, pass the operation Set, which has the lowest class. The index must not change during
 // the iteration.
@@ -77,7 +82,7 @@ func (x index) from(w Write) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		lowestID := ID{Owner: Owner{Born: -1 << 63}}
 		first := &Entry{ID: lowestID, Write: w}
-		x.byKey.AscendGreaterOrEqual(first, yield)
+		x.byKey.Ascend(first, yield)
 	}
 }
 
@@ -123,6 +128,6 @@ func (x index) within(s Seen) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		first := &Entry{ID: ID{s.Owner, s.After + 1}}
 		end := &Entry{ID: ID{s.Owner, s.Version + 1}}
-		x.byID.AscendRange(first, end, yield)
+		x.byID.Ascend(first, func(e *Entry) bool { return lessByID(e, end) && yield(e) })
 	}
 }
