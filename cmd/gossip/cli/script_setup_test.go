@@ -61,6 +61,7 @@ func runScripts(t *testing.T, dir string) {
 			if !regexp.MustCompile(`pause|STOP|stalled`).Match(script) {
 				env.Setenv(statedir.StallVariable, stallTimeout)
 			}
+			env.Values[testKey{}] = env.T()
 			env.Setenv("TZ", "UTC")
 			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command takes a second under -race
 			env.Setenv("LINES", "two\nlines")         // texts that a script cannot write

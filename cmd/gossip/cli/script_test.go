@@ -1,9 +1,9 @@
 package cli
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
+	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
@@ -79,26 +79,31 @@ func scriptAwait(ts *testscript.TestScript, neg bool, args []string) {
 
 // repeat runs a command until it succeeds and its output is as wanted.
 func repeat(ts *testscript.TestScript, command []string, good func(stdout string) bool) {
-	eventually(ts, "the output that was waited for of "+strings.Join(command, " "),
-		func(context.Context) bool {
-			return ts.Exec(command[0], command[1:]...) == nil && good(ts.ReadFile("stdout"))
-		})
+	testenv.Until(testOf(ts), func() error {
+		if err := ts.Exec(command[0], command[1:]...); err != nil {
+			return err
+		}
+		if !good(ts.ReadFile("stdout")) {
+			return errors.New("the command has not printed the awaited output")
+		}
+		return nil
+	})
 }
 
-// eventually repeats a check until it succeeds. The script fails if that takes too long.
-func eventually(ts *testscript.TestScript, what string, so func(context.Context) bool) {
-	const patience = 2 * time.Minute
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
-	defer cancel()
-	// The pause grows, so that a long wait leaves the processors to the other scripts.
-	for pause := 10 * time.Millisecond; !so(ctx); pause = min(pause*3/2, 200*time.Millisecond) {
-		select {
-		case <-ctx.Done():
-			ts.Fatalf("not within %v: %s", patience, what)
-		case <-time.After(pause):
-		}
-	}
+// testKey is the key under which the environment of a script holds its testing.TB.
+type testKey struct{}
+
+// scriptTest is the test of a script. Its Fatal names the line of the script that has failed.
+type scriptTest struct {
+	testing.TB
+	script *testscript.TestScript
 }
+
+func testOf(ts *testscript.TestScript) scriptTest {
+	return scriptTest{TB: ts.Value(testKey{}).(testing.TB), script: ts}
+}
+
+func (t scriptTest) Fatal(args ...any) { t.script.Fatalf("%s", fmt.Sprint(args...)) }
 
 // scriptGet stores a value from the JSON of the last command in an environment variable: get VICTIM
 // nodes.2.pid.
@@ -118,13 +123,14 @@ func scriptListens(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("usage: listens VARIABLE log")
 	}
 	started := regexp.MustCompile(`msg="(?:node|slice) started".* addr=(\S+)`)
-	eventually(ts, "a node has started, says "+args[1], func(context.Context) bool {
+	testenv.Until(testOf(ts), func() error {
 		log, _ := os.ReadFile(ts.MkAbs(args[1]))
 		found := started.FindSubmatch(log)
-		if found != nil {
-			ts.Setenv(args[0], string(found[1]))
+		if found == nil {
+			return fmt.Errorf("%s does not say that a node or a slice has started", args[1])
 		}
-		return found != nil
+		ts.Setenv(args[0], string(found[1]))
+		return nil
 	})
 }
 
@@ -134,14 +140,15 @@ func scriptAnswers(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 {
 		ts.Fatalf("usage: answers HOST:PORT")
 	}
-	eventually(ts, "a node answers at "+args[0], func(ctx context.Context) bool {
+	ctx := testenv.Patience(testOf(ts))
+	testenv.Until(testOf(ts), func() error {
 		dir := statedir.NetworkDir{Root: ts.Getenv("GOSSIP_STATE_DIR"), Network: "default"}
 		key, _ := keytls.ReadKey(dir.SharedKeyPath()) // nil if there is none
 		c, err := client.DialWithKey(ctx, args[0], key)
 		if err != nil {
-			return false
+			return err
 		}
-		return c.Close() == nil
+		return c.Close()
 	})
 }
 
@@ -152,10 +159,13 @@ func scriptVisit(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("usage: visit file settings [path]")
 	}
 	var address string
-	eventually(ts, "the address of the page is in "+args[0], func(context.Context) bool {
+	testenv.Until(testOf(ts), func() error {
 		printed, _ := os.ReadFile(ts.MkAbs(args[0]))
 		address = regexp.MustCompile(`http://[^\s"]+`).FindString(string(printed))
-		return address != ""
+		if address == "" {
+			return fmt.Errorf("%s does not have the address of the page", args[0])
+		}
+		return nil
 	})
 	jar, err := cookiejar.New(nil)
 	ts.Check(err)
