@@ -86,6 +86,7 @@ func runScripts(t *testing.T, dir string) {
 			"until":   scriptUntil,
 			"await":   scriptAwait,
 			"get":     scriptGet,
+			"signal":  scriptSignal,
 			"listens": scriptListens,
 			"answers": scriptAnswers,
 			"visit":   scriptVisit,

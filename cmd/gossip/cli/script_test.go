@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -19,6 +20,7 @@ import (
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/client"
 	"gossip/internal/real/keytls"
+	"gossip/internal/real/proc"
 	"gossip/internal/test/testenv"
 )
 
@@ -104,6 +106,40 @@ func testOf(ts *testscript.TestScript) scriptTest {
 }
 
 func (t scriptTest) Fatal(args ...any) { t.script.Fatalf("%s", fmt.Sprint(args...)) }
+
+// scriptSignal sends a signal to processes, and waits until it has taken effect: signal STOP $VICTIM.
+func scriptSignal(ts *testscript.TestScript, neg bool, args []string) {
+	signals := map[string]syscall.Signal{"KILL": syscall.SIGKILL, "STOP": syscall.SIGSTOP, "CONT": syscall.SIGCONT}
+	if neg || len(args) < 2 || signals[args[0]] == 0 {
+		ts.Fatalf("usage: signal KILL|STOP|CONT pid...")
+	}
+	signal := signals[args[0]]
+
+	var processes []proc.Process
+	for _, arg := range args[1:] {
+		pid, err := strconv.Atoi(arg)
+		ts.Check(err)
+		startTime, err := proc.StartTime(pid)
+		ts.Check(err)
+		processes = append(processes, proc.Process{PID: pid, StartTime: startTime})
+	}
+
+	// All processes get the signal before the wait begins, so that they fail together.
+	for _, p := range processes {
+		ts.Check(syscall.Kill(p.PID, signal))
+	}
+
+	wantsAlive := signal != syscall.SIGKILL
+	wantsSuspended := signal == syscall.SIGSTOP
+	testenv.Until(testOf(ts), func() error {
+		for _, p := range processes {
+			if status := p.Inspect(); status.Alive != wantsAlive || status.Suspended != wantsSuspended {
+				return fmt.Errorf("process %d still has the status %+v", p.PID, status)
+			}
+		}
+		return nil
+	})
+}
 
 // scriptGet stores a value from the JSON of the last command in an environment variable: get VICTIM
 // nodes.2.pid.
