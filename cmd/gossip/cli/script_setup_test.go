@@ -2,11 +2,8 @@ package cli
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -53,14 +50,8 @@ func runScripts(t *testing.T, dir string) {
 			}
 			state := filepath.Join(env.WorkDir, ".state")
 			env.Setenv("GOSSIP_STATE_DIR", state)
-			script, err := os.ReadFile(filepath.Join(dir,
-				strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")+".txtar"))
-			if err != nil {
-				return err
-			}
-			if !regexp.MustCompile(`pause|STOP|stalled`).Match(script) {
-				env.Setenv(statedir.StallVariable, stallTimeout)
-			}
+			// A suspended node is recognized by the state of its process, so no script has to wait for this timeout.
+			env.Setenv(statedir.StallVariable, stallTimeout)
 			env.Values[testKey{}] = env.T()
 			env.Setenv("TZ", "UTC")
 			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command takes a second under -race
