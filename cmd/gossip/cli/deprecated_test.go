@@ -109,7 +109,7 @@ func TestCompareHasALatencyInMilliseconds(t *testing.T) {
 func TestCompareReportsNodesThatDidNotConverge(t *testing.T) {
 	t.Parallel()
 	code, stdout, stderr := execute(t, strings.Fields("compare line -n 2 --protocol pushsum --timeout 1ms "+
-		"--param interval=30m --param max_interval=30m -o json")...)
+		"--param interval=30m --param max_interval=30m --seed 1 -o json")...)
 	assert.Equal(t, exitGoal, code)
 	assert.Contains(t, stderr, "did not converge")
 	for path, want := range map[string]string{
@@ -153,7 +153,7 @@ fault = [{
 }]
 until = "100ms"
 `), 0o600))
-	result := succeed(t, "run", path, "-o", "json")
+	result := succeed(t, "run", path, "--seed", "1", "-o", "json")
 	assert.Equal(t, "crash 2 at 0s", field(t, result, "faults.*"))
 	assert.Equal(t, "50ms", field(t, result, "points.*.params.graft_retry"))
 	assert.Equal(t, "0.5", field(t, result, "points.*.metrics.coverage.mean"))

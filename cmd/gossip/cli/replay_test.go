@@ -18,7 +18,7 @@ func TestReplayOnATerminal(t *testing.T) {
 	t.Parallel()
 	record := func(protocol string) (file string) {
 		file = filepath.Join(t.TempDir(), "run.jsonl")
-		code, _, stderr := execute(t, "simulate", "-n", "8", "--protocol", protocol, "--trace", file)
+		code, _, stderr := execute(t, "simulate", "-n", "8", "--protocol", protocol, "--seed", "1", "--trace", file)
 		require.Equal(t, exitDone, code, stderr)
 		return file
 	}

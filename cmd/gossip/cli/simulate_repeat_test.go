@@ -17,8 +17,9 @@ func TestResultsRepeat(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFiles(t, map[string]string{"my net.csv": "from,to,latency\nNew York,Paris,40\nParis,Rome,9\n",
 		"rtt.csv": ",a,b\na,2,30\nb,30,4\n", "values.txt": "1\n2\n3\n4\n"})
+	const withoutSeed = "-n 20" // the results must hold the seed that was drawn
 	for _, line := range []string{
-		"-n 20", // no seed
+		withoutSeed,
 		"-n 9 --seed 18446744073709551615 --every-run --trace-hash",
 		"line,ring --param k=2,1 --param mode=Push --loss 10%,0 -n 8,9 --protocol rumor --synchronous --runs 2",
 		"-n 9 --fault 'crash 0..20%:10% at 5ms' --size 1KB,2KB --fault 'cut 1,2 -> rest' --baseline size=1KB --runs 2",
@@ -32,6 +33,9 @@ func TestResultsRepeat(t *testing.T) {
 		"full -n 6 --rtt-matrix rtt.csv --runs 2",
 		"full -n 4 --protocol pushsum --values values.txt --runs 2",
 	} {
+		if line != withoutSeed && !strings.Contains(line, "--seed") {
+			line += " --seed 1"
+		}
 		first, _ := simulateOutput(t, line+" -o json")
 		writeFiles(t, map[string]string{"results.json": first})
 		again, stderr := simulateOutput(t, "--scenario results.json -o json")
