@@ -1,11 +1,15 @@
 package cli
 
 import (
+	"context"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/test/testenv"
 )
 
 func TestWhatIsAskedFor(t *testing.T) {
@@ -28,4 +32,36 @@ func TestAWatchSaysWhomItWatches(t *testing.T) {
 	watchOptions{}.noteStart(c, 1, []int{2})
 	assert.Equal(t, "watching 1 node of network \"default\" until Ctrl-C\nnote: no response from node 2\n",
 		s.stderr.String())
+}
+
+// A watch once counted a node as watched before the node had confirmed the subscription, and so missed the events
+// right after its start. A node that refuses the subscription shows the difference without a race.
+func TestAWatchBeginsWhenTheNodesHaveConfirmedIt(t *testing.T) {
+	t.Parallel()
+	_, network := startSilent(t)
+	ctx, cancel := context.WithCancel(testenv.Patience(t))
+	defer cancel()
+	query := wire.WatchRequest{Deliveries: true}
+
+	var refusal error
+	for refusal == nil {
+		refusal = dialNode(t, network, 2).StartWatch(ctx, query)
+	}
+	require.ErrorContains(t, refusal, "watchers")
+
+	var watched int
+	var unwatched []int
+	err := observe.Watch(ctx, network, observe.WatchOptions{
+		Query: query,
+		Tell:  func([]observe.Event) error { return nil },
+		Begun: func(nodes int, unreachable []int) {
+			watched = nodes
+			unwatched = unreachable
+			cancel()
+		},
+	})
+
+	require.NoError(t, err)
+	assert.Equal(t, 1, watched)
+	assert.Equal(t, []int{2}, unwatched)
 }

@@ -140,7 +140,8 @@ func Why(node int, m wire.Member) string {
 type WatchOptions struct {
 	Query wire.WatchRequest
 
-	// Begun is called once, with the number of watched nodes and the IDs of the nodes that do not reply.
+	// Begun is called once, with the number of watched nodes and the IDs of the nodes that do not reply. The
+	// watched nodes report all events that happen after this call.
 	Begun func(nodes int, unreachable []int)
 	// Tell is called with events that are ordered by time. An error ends the watch.
 	Tell func(events []Event) error
@@ -155,12 +156,13 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 	defer w.tasks.Wait()
 	defer cancel()
 
-	clients, dead, err := openClients(ctx, network, "")
-	if err != nil {
-		return nil // the context has ended
+	w.network.Store(network)
+	clients, dead := askAll(network, func(id int) (*client.Client, error) { return w.subscribe(ctx, id) })
+	if ctx.Err() != nil {
+		closeClients(clients)
+		return nil
 	}
 
-	w.network.Store(network)
 	w.clocks.Store(network.Clocks(ctx))
 	w.tasks.Go(func() {
 		for wait.Sleep(ctx, 10*time.Second) { // clocks drift, and silent hosts come back
@@ -249,12 +251,29 @@ func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 	return false, nil
 }
 
+// subscribe connects to a node, and returns when the node has begun to queue its events for that connection.
+func (w *watcher) subscribe(ctx context.Context, id int) (*client.Client, error) {
+	c, err := w.network.Load().Dial(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+
+	const timeout = 10 * time.Second // the node has just answered, but may have been suspended since
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	if err := c.StartWatch(ctx, w.Query); err != nil {
+		_ = c.Close()
+		return nil, err
+	}
+	return c, nil
+}
+
 // follow forwards the events of one node until ctx ends, and reconnects whenever the connection ends. c is nil if
 // the node is not connected yet. In that case, follow reports stateOnConnect as soon as the node replies.
 func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnConnect string) {
 	for {
 		if c != nil {
-			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, w.convert(e)) }) // until the connection ends
+			_ = c.ReadEvents(ctx, func(e wire.Event) { w.send(ctx, w.convert(e)) }) // until the connection ends
 			_ = c.Close()
 
 			state := nodeEnded
@@ -268,7 +287,7 @@ func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnC
 		if !wait.Sleep(ctx, retryAfter) {
 			return
 		}
-		c, _ = w.network.Load().Dial(ctx, id)
+		c, _ = w.subscribe(ctx, id)
 		if c != nil {
 			w.send(ctx, nodeChanged(id, stateOnConnect))
 		}
