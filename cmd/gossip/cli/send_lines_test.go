@@ -19,6 +19,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/load"
 	"gossip/internal/live/observe"
+	"gossip/internal/model/flags"
 	"gossip/internal/real/client"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -133,23 +134,28 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	relay(t, network, lines[2])
 
 	sent := load.Sent{Node: 1, Accepted: 3, FirstID: lines[0], LastID: lines[2]}
-	wait := func(timeout time.Duration) (*observe.Spread, error) {
+	wait := func(goal flags.Fraction, timeout time.Duration) (*observe.Spread, error) {
 		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1, observe.OriginOptions{
-			Wait: &observe.WaitOptions{Coverage: 1, Timeout: timeout, Progress: func(int, int) {}}, Note: c.note})
+			Wait: &observe.WaitOptions{Coverage: goal, Timeout: timeout, Progress: func(int, int) {}}, Note: c.note})
 		require.NoError(t, err)
 		defer origin.Close()
 		defer v.Close()
 		return sent.Wait(testenv.Patience(t), v, from)
 	}
-	result, err := wait(3 * time.Second)
-	require.ErrorContains(t, err,
-		"reached only 1 of 2 nodes (50%) within 3s, but the goal was 100%: node 2 lacks some of the messages")
-	assert.Equal(t, exitGoal, diagnose(err).Code)
+	result, err := wait(0.5, time.Minute)
+	require.NoError(t, err)
 	assert.Equal(t, 1, result.Reached)
+
+	// On a busy machine, the reply of node 1 may come after the timeout.
+	_, err = wait(1, time.Second)
+	require.Error(t, err)
+	assert.Regexp(t, `within 1s, but the goal was 100%: (node 2 lacks|nodes 1, 2 lack) some of the messages`,
+		err.Error())
+	assert.Equal(t, exitGoal, diagnose(err).Code)
 
 	relay(t, network, lines[0])
 	relay(t, network, lines[1])
-	result, err = wait(time.Minute)
+	result, err = wait(1, time.Minute)
 	require.NoError(t, err)
 	assert.Equal(t, 2, result.Reached)
 	assert.NotNil(t, result.TookMS)
