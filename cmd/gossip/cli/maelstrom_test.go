@@ -175,12 +175,18 @@ func TestLongMaelstromWithOtherProtocols(t *testing.T) {
 // TestMaelstromProcesses has real processes. A hub crashes during a partition, and restarts empty.
 func TestMaelstromProcesses(t *testing.T) {
 	t.Parallel()
-	o := judgeMaelstrom(t, "-n 5 --latency 10ms --duration 1s --recovery 6s --timeout 1m --init-timeout 1m",
-		[]string{"partition 2,4 from 100ms", "crash 1 at 0s for 500ms"}, "")
+	const flags = "-n 5 --latency 10ms --duration 1s --timeout 1m --init-timeout 1m"
+	faults := []string{"partition 2,4 from 100ms", "crash 1 at 0s for 500ms"}
+
+	o := judgeMaelstrom(t, flags+" --recovery 1m", faults, "")
 	r, err := o.judge(t.Context(), newCLI(newTestStreams(nil).streams))
 	require.NoError(t, err)
 	assert.Empty(t, r.Problems)
 	assert.Len(t, r.FinalReads, 5)
+
+	// Only on a virtual clock are the nodes sure to send during the partition, and to recover within seconds.
+	r = virtually(t, judgeMaelstrom(t, flags+" --recovery 6s", faults, ""))
+	assert.Empty(t, r.Problems)
 	assert.Positive(t, r.Messages.Dropped)
 }
 
