@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"gossip/internal/core/gossip"
@@ -115,19 +114,19 @@ func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay tim
 	case !packet.Kind.OfMembership() && d.draining && p.Loss < 1:
 		return 1, 0
 	case !packet.Kind.OfMembership():
-		return p.drawCopies(p.Loss), 0
+		return d.drawCopies(p, p.Loss), 0
 	case packet.Datagram():
-		return p.drawCopies(p.lossOfDatagrams()), 0
+		return d.drawCopies(p, p.lossOfDatagrams()), 0
 	}
 
 	tcp := linkmodel.TCP{
 		Loss:       p.Loss,
 		ReturnLoss: p.ReturnLoss,
-		RoundTrip:  p.drawOneWay() + p.drawOneWay(),
+		RoundTrip:  d.drawOneWay(p) + d.drawOneWay(p),
 		Dials:      packet.Control.Members.Stream == gossip.NewStream,
 		Timeout:    d.cfg.Protocol.TCPTimeout(packet.Kind),
 	}
-	delay, arrives := tcp.Delay(happens)
+	delay, arrives := tcp.Delay(func(loss float64) bool { return d.happens(p, loss) })
 	if !arrives {
 		return 0, 0
 	}
@@ -135,23 +134,26 @@ func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay tim
 		delay = 0 // a stopping node sends without delay
 	}
 	const noLoss = 0 // tcp.Delay has accounted for the loss, so only duplication is left to draw
-	return p.drawCopies(noLoss), delay
+	return d.drawCopies(p, noLoss), delay
 }
 
 func (p *peer) lossOfDatagrams() float64 { return linkmodel.Either(p.Loss, p.DatagramLoss) }
 
 // drawCopies draws how many times a packet arrives: 0 if it is lost, and 2 if it is duplicated.
-func (p *peer) drawCopies(loss float64) int {
+func (d *driver) drawCopies(p *peer, loss float64) int {
 	switch {
-	case happens(loss):
+	case d.happens(p, loss):
 		return 0
-	case happens(p.Duplicate):
+	case d.happens(p, p.Duplicate):
 		return 2
 	}
 	return 1
 }
 
-func happens(probability float64) bool { return probability > 0 && rand.Float64() < probability }
+// happens draws whether a loss or a duplication happens on the link to a peer.
+func (d *driver) happens(p *peer, probability float64) bool {
+	return probability > 0 && d.streams.generator(forLoss, p.id).Float64() < probability
+}
 
 // checkConditions fails if a condition is malformed or out of range. The negated comparisons also refuse NaN.
 func checkConditions(c wire.Conditions) error {
@@ -181,14 +183,15 @@ func (d *driver) drawLatency(p *peer) time.Duration {
 	if d.draining {
 		return 0
 	}
-	return p.drawOneWay() + p.Lag
+	return d.drawOneWay(p) + p.Lag
 }
 
-func (p *peer) drawOneWay() time.Duration {
+func (d *driver) drawOneWay(p *peer) time.Duration {
 	if p.Latency == "" {
 		return 0
 	}
-	return time.Duration(p.latency.Draw(rand.Uint64()))
+	random := d.streams.generator(forLatency, p.id).Uint64()
+	return time.Duration(p.latency.Draw(random))
 }
 
 // peerOrPlaceholder returns the peer with an ID. If there is no such peer, it returns a placeholder that holds only

@@ -86,13 +86,14 @@ func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
 
 func TestLatenciesHaveTheirDistribution(t *testing.T) {
 	t.Parallel()
-	p := &peer{id: 1}
+	d, _ := threePeers(t, "dedup")
+	p := d.peers[0]
 	p.set(wire.Peer{Conditions: wire.Conditions{Latency: "300ms..700ms"}})
 
 	const draws = 100_000
 	var quarters [4]int
 	for range draws {
-		latency := p.drawOneWay()
+		latency := d.drawOneWay(p)
 		require.True(t, latency >= 300*ms && latency <= 700*ms, latency)
 		quarters[min((latency-300*ms)/(100*ms), 3)]++
 	}

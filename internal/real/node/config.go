@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"net"
 	"strconv"
 	"time"
@@ -32,9 +31,12 @@ type Config struct {
 	Examples *dataset.Share   // the node's training data, if the protocol learns
 	Tags     []string         // the initial tags, each NAME=VALUE without spaces, ascending
 	Topics   []string         // the topics that the node subscribes to initially
-	Seed     uint64           // the seed for the protocol's random choices; 0 means a random seed
 	MaxNodes int              // the largest node ID in the network; see gossip.Config
 	Log      *slog.Logger
+
+	// Seed and ID determine all random choices, losses and delays of the node; 0 means a random seed. A restarted node
+	// needs a new seed, because it recognizes the answers to its own requests for shared state by random numbers.
+	Seed uint64
 
 	// Datagrams is the UDP socket at Addr, which a membership uses. The node closes it. If it is nil, all packets
 	// are sent over links.
@@ -160,7 +162,6 @@ func (c Config) newCore(peers gossip.Peers, d *driver) (*gossip.Node, error) {
 		return nil, fmt.Errorf("pairing=%s works only in the simulator, which chooses the pairs", pairing)
 	}
 
-	seed := cmp.Or(c.Seed, rand.Uint64())
 	return gossip.New(gossip.Config{
 		ID:       gossip.NodeID(max(c.ID, 0)), // a negative ID becomes 0, which gossip.New refuses
 		Peers:    peers,
@@ -176,7 +177,7 @@ func (c Config) newCore(peers gossip.Peers, d *driver) (*gossip.Node, error) {
 			Nodes:  c.Nodes,
 			Grace:  c.Grace,
 		},
-		Rand:           rand.New(rand.NewPCG(seed, uint64(c.ID))),
+		Rand:           d.streams.newCoreGenerator(),
 		Signer:         c.Signer,
 		IsByzantine:    d.isByzantine,
 		IsLiar:         d.isLiar,

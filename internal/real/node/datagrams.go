@@ -72,7 +72,7 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	}
 
 	remote := d.peerOrPlaceholder(to)
-	copies := remote.drawCopies(remote.lossOfDatagrams())
+	copies := d.drawCopies(remote, remote.lossOfDatagrams())
 	write := func() {
 		for range copies {
 			_, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) // it may get lost

@@ -24,6 +24,7 @@ type driver struct {
 	peers    peerList // ascending by ID; the core has a pointer to this list unless there is an overlay
 	overlay  *overlay // nil without a membership
 	samplers sample.Samplers
+	streams  streams
 
 	hasAddedMembership bool // the cached value of MembershipInfo.IsAdded
 
@@ -90,6 +91,7 @@ func newDriver(cfg Config) (_ *driver, err error) {
 	}
 
 	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}, maxLine: cfg.lineLimit()}
+	d.streams = newStreams(cfg)
 	d.pace = newPace(cfg.Nodes)
 	d.urgentPace = newPace(cfg.Nodes)
 	d.unusedParts = newUnusedParts(d.protocol)

@@ -26,6 +26,7 @@ func (nw *network) elsewhere(id, peer int) Config {
 	cfg := nw.nodes[id].node.cfg
 	cfg.Listener = must(net.Listen("tcp", "127.0.0.1:0"))(nw.t)
 	cfg.Addr, cfg.Peers = cfg.Listener.Addr().String(), []wire.Peer{{ID: peer, Addr: nw.nodes[peer].addr}}
+	cfg.Seed++
 	cfg.JoinsLate = true
 	if cfg.Datagrams != nil {
 		cfg.Datagrams = nil

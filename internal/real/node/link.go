@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"math/rand/v2"
 	"net"
 	"os"
 	"sync"
@@ -93,8 +92,9 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 		}
 
 		n.cfg.Log.Debug("no link", "peer", id, "err", err, "retry_in", pause)
-		jitter := rand.N(pause/2 + 1)
-		wait := time.NewTimer(pause/2 + jitter) // between half of the pause and all of it
+		var jittered time.Duration
+		n.do(func(d *driver) { jittered = d.drawRedialPause(id, pause) })
+		wait := time.NewTimer(jittered)
 		select {
 		case <-ctx.Done():
 		case <-wait.C:
@@ -102,6 +102,13 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 		wait.Stop()
 		pause = min(2*pause, n.cfg.RedialMax)
 	}
+}
+
+// drawRedialPause draws a time between half of the longest pause and all of it.
+func (d *driver) drawRedialPause(id gossip.NodeID, longest time.Duration) time.Duration {
+	half := longest / 2
+	jitter := d.streams.generator(forRedial, id).Int64N(int64(half) + 1)
+	return half + time.Duration(jitter)
 }
 
 // handshake connects to a peer and introduces this node. The reader of the returned link may already hold the peer's

@@ -28,6 +28,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 func testConfig() Config {
 	cfg := DefaultConfig()
 	cfg.Open = !testenv.IsLinux
+	cfg.Seed = 1
 	return cfg
 }
 

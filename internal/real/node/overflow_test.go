@@ -61,7 +61,6 @@ func TestLongWhatAFullOutboxDropsComesByReconciliation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			nw := launch(t, map[int][]int{1: {}, 2: {}}, func(c *Config) {
 				c.Protocol, c.OutboxLimit = protocolOf(name, nil), 500_000
-				c.Seed = 1
 			})
 			g := newGate(t, nw.nodes[2].addr)
 			one := nw.client(1)

@@ -7,7 +7,6 @@ import (
 	"io"
 	"maps"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -292,7 +291,8 @@ func (d *driver) keepers() (keepers []*peer) {
 	}
 
 	peers := d.core.Peers()
-	for _, i := range rand.Perm(peers.Len()) {
+	order := d.streams.generator(forKeepers, 0).Perm(peers.Len())
+	for _, i := range order {
 		id := peers.At(i)
 		isWanted := len(keepers) < few && !d.isByzantine(id)
 		if isWanted || d.cfg.Protocol.StandingLinks() {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -47,7 +46,7 @@ func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) boo
 
 	dueAt := max(d.clock.now, l.processedAt) // not before the earlier packets of the link
 	if hasOwnDelay {
-		delay := time.Duration(remote.processing.Draw(rand.Uint64()))
+		delay := d.drawProcessing(remote)
 		dueAt = max(dueAt, d.clock.now+delay)
 	}
 
@@ -63,6 +62,12 @@ func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) boo
 	l.processedAt = dueAt
 	d.finishProcessing() // also sets the alarm for the first waiting packet
 	return true
+}
+
+// drawProcessing draws the processing delay of a packet from a peer.
+func (d *driver) drawProcessing(p *peer) time.Duration {
+	random := d.streams.generator(forProcessing, p.id).Uint64()
+	return time.Duration(p.processing.Draw(random))
 }
 
 // insert adds a line behind all waiting lines that are due at the same time or earlier.

@@ -145,6 +145,7 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		delete(nw.nodes, 1)
 		before := nw.repairs()
 		cfg := old.node.cfg
+		cfg.Seed++
 		var err error
 		cfg.Listener, err = net.Listen("tcp", "127.0.0.1:0") // node 1 dials the others, so any port will do
 		require.NoError(t, err)

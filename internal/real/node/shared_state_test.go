@@ -44,6 +44,7 @@ func (nw *network) restart(id int, between func(*Config)) {
 	cfg := nw.nodes[id].node.cfg
 	nw.nodes[id].end(nw.t)
 	cfg.Listener = testenv.Listen(nw.t, cfg.Addr)
+	cfg.Seed++
 	between(&cfg)
 	nw.run(cfg)
 	nw.linked()

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -20,7 +19,7 @@ func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) 
 		return
 	}
 
-	var oldPeer, newPeer peer // placeholders that only parse the conditions and draw from them
+	oldPeer, newPeer := peer{id: id}, peer{id: id} // placeholders that only parse the conditions and draw from them
 	oldPeer.set(wire.Peer{Conditions: before})
 	newPeer.set(wire.Peer{Conditions: after})
 	now := d.clock.now
@@ -36,7 +35,7 @@ func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) 
 	}
 
 	if newPeer.processing.IsShorterThan(oldPeer.processing.Latency) {
-		deadline := now + time.Duration(newPeer.processing.Draw(rand.Uint64()))
+		deadline := now + d.drawProcessing(&newPeer)
 		d.processing.shorten(id, now, deadline)
 	}
 }
