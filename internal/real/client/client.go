@@ -67,12 +67,21 @@ func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, er
 		return nil, err
 	}
 
+	c, err := Open(ctx, conn)
+	if err != nil {
+		return nil, fmt.Errorf("open a session with %s: %w", addr, err)
+	}
+	return c, nil
+}
+
+// Open is like Dial, but uses an existing connection to the node. If it fails, it closes the connection.
+func Open(ctx context.Context, conn net.Conn) (*Client, error) {
 	c := newClient(conn)
 	c.codec.Append = appendPublishRequest
 	c.codec.Read = func(*bufio.Reader) (wire.PostReply, error) { return c.readPostReply() }
 	if err := c.call(ctx, wire.VerbOpen, wire.OpenRequest{}, &c.identity); err != nil {
 		_ = conn.Close()
-		return nil, fmt.Errorf("open a session with %s: %w", addr, err)
+		return nil, err
 	}
 	return c, nil
 }

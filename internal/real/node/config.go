@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -38,6 +39,9 @@ type Config struct {
 	// needs a new seed, because it recognizes the answers to its own requests for shared state by random numbers.
 	Seed uint64
 
+	// Dial, unless nil, replaces TCP for the connections that the node opens. If nothing listens at the address, the
+	// error must wrap syscall.ECONNREFUSED. Dial cannot be combined with TLS.
+	Dial func(ctx context.Context, addr string) (net.Conn, error)
 	// Datagrams is the UDP socket at Addr, which a membership uses. The node closes it. If it is nil, all packets
 	// are sent over links.
 	Datagrams net.PacketConn
@@ -142,6 +146,8 @@ func (c Config) Validate() error {
 		return fmt.Errorf("datagrams require a membership and a key of at least %d bytes", MinKeySize)
 	case c.TLS != nil && (c.Open || c.Datagrams != nil):
 		return errors.New("TLS cannot be combined with --open or with datagrams")
+	case c.TLS != nil && c.Dial != nil:
+		return errors.New("TLS cannot be combined with a dial function")
 	case len(c.Topics) > 0 && c.Protocol != nil && !c.Protocol.Info().SpreadsMessages():
 		return errNoTopics(c.Protocol.Info().Name)
 	case c.Log == nil:
@@ -184,6 +190,14 @@ func (c Config) newCore(peers gossip.Peers, d *driver) (*gossip.Node, error) {
 		Liars:          &d.lies.liars,
 		EncodesPackets: true,
 	})
+}
+
+// connect opens a connection to another node. It uses TLS unless the key is nil.
+func (c Config) connect(ctx context.Context, addr string, key *keytls.Key) (net.Conn, error) {
+	if c.Dial != nil {
+		return c.Dial(ctx, addr)
+	}
+	return key.Dial(ctx, addr)
 }
 
 // value returns the node's input to an aggregation.

@@ -194,7 +194,7 @@ func (n *Node) holdDatagram(d *driver, from gossip.NodeID, addr string, body []b
 func (n *Node) inquire(id int, addr string) (status wire.Status, lives bool) {
 	ctx, cancel := context.WithTimeout(n.ctx, inquiryTimeout)
 	defer cancel()
-	conn, err := n.cfg.TLS.Dial(ctx, addr)
+	conn, err := n.cfg.connect(ctx, addr, n.cfg.TLS)
 	if err != nil {
 		return status, false
 	}

@@ -116,7 +116,7 @@ func (d *driver) drawRedialPause(id gossip.NodeID, longest time.Duration) time.D
 func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*link, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.cfg.RequestTimeout)
 	defer cancel()
-	conn, err := n.cfg.TLS.Dial(ctx, addr)
+	conn, err := n.cfg.connect(ctx, addr, n.cfg.TLS)
 	if err != nil {
 		return nil, err
 	}

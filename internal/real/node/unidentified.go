@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"syscall"
 	"time"
 
@@ -237,7 +236,7 @@ func (n *Node) awaitDeath(p *peer, addr string) bool {
 
 	pause := deathProbeInterval
 	for n.await(ctx, func(*driver) bool { return p.link == nil }) {
-		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
+		conn, err := n.cfg.connect(ctx, addr, nil) // a probe of the port needs no TLS
 		if errors.Is(err, syscall.ECONNREFUSED) {
 			return true
 		}
