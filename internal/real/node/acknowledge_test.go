@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/core/wire"
 	"gossip/internal/real/journal"
+	"gossip/internal/test/testenv"
 )
 
 func (nw *network) holders(node int) int {
@@ -72,7 +73,7 @@ func TestAJournalDoesNotGrowWithWhatIsForgotten(t *testing.T) {
 	for range 3 {
 		nw.publish(1, strings.Repeat("x", 1<<20))
 	}
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		if size := must(os.Stat(journal.Path(dir, 1)))(t).Size(); size > 2<<20 {
 			return fmt.Errorf("it has %d bytes", size)
 		}

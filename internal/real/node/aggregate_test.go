@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // aggregating sets a protocol that aggregates, with a short interval.
@@ -25,7 +26,7 @@ func (nw *network) estimates(want float64) {
 	nw.t.Helper()
 	for _, id := range nw.ids() {
 		c := nw.client(id)
-		eventually(nw.t, func() error {
+		testenv.Until(nw.t, func() error {
 			s, err := c.Status(ctx(nw.t))
 			if err != nil {
 				return err

@@ -13,12 +13,13 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // awaiting waits until the wanted number of clients wait at a node.
 func (r *running) awaiting(t *testing.T, want int) {
 	t.Helper()
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		var have int
 		r.node.do(func(d *driver) { have = len(d.waits) })
 		if have != want {

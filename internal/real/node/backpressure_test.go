@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // count reads to the end and counts the lines that begin with a verb.
@@ -43,7 +44,7 @@ func (r *running) stopWhenSent() {
 // clientsWait waits until clients of a node must wait, or need not any more.
 func (r *running) clientsWait(t *testing.T, want bool) {
 	t.Helper()
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		var waits bool
 		r.node.do(func(d *driver) { waits = len(d.waits) > 0 })
 		if waits != want {
@@ -86,7 +87,7 @@ func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 	for _, p := range peers { // now they read, and learn that messages were dropped
 		pokes = append(pokes, p.count(gossip.Poke.Verb))
 	}
-	eventually(t, func() (err error) {
+	testenv.Until(t, func() (err error) {
 		nw.nodes[9].node.do(func(d *driver) {
 			for _, p := range d.peers {
 				if p.link.dropping || p.link.stalled {

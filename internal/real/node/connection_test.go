@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"gossip/internal/real/client"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -163,7 +164,7 @@ func TestClientsThatDoNotTakeTheirAnswersMakeRoom(t *testing.T) {
 		_, err = conn.Read(make([]byte, 1)) // so the node has begun its reply
 		require.NoError(t, err)
 	}
-	eventually(t, func() error { // until its socket is full, the node is busy with each of them
+	testenv.Until(t, func() error { // until its socket is full, the node is busy with each of them
 		c, err := client.Dial(ctx(t), nw.nodes[9].addr)
 		if err != nil {
 			return err

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // pair starts two nodes that are peers.
@@ -33,7 +34,7 @@ func (nw *network) healthy(text string) {
 	require.NoError(nw.t, err)
 	id := accepted.ID
 	c := nw.client(2)
-	eventually(nw.t, func() error {
+	testenv.Until(nw.t, func() error {
 		all, err := c.Messages(ctx(nw.t), wire.All)
 		if err != nil {
 			return err
@@ -240,7 +241,7 @@ func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
 			c.InputBudget = 10_000
 		}
 	})
-	eventually(t, func() error { // the second of the two is refused
+	testenv.Until(t, func() error { // the second of the two is refused
 		conn := connect(t, nw.nodes[2].addr)
 		if _, err := conn.Write(bytes.Repeat([]byte("x"), 5000)); err != nil { // and no newline
 			return err
@@ -254,7 +255,7 @@ func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
 	_, err := nw.client(1).Publish(ctx(t), strings.Repeat("y", 50_000), 1)
 	require.NoError(t, err)
 	receiver := nw.client(2)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		s, err := receiver.Status(ctx(t))
 		if err == nil && s.Messages != 1 {
 			err = errors.New("the message has not arrived")
@@ -296,7 +297,7 @@ func TestAPeerThatDoesNotReadIsCutOffAndGetsEverythingLater(t *testing.T) {
 	_, err = c.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: real}})
 	require.NoError(t, err)
 	other := nw.client(2)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		s, err := other.Status(ctx(t))
 		if err == nil && s.Messages != messages {
 			err = fmt.Errorf("node 2 has %d messages, not %d", s.Messages, messages)

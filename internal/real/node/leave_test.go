@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // accept makes a node accept messages at once. Each text is a number and the padding.
@@ -81,7 +82,7 @@ func TestANodeThatStopsWithAFullOutboxHandsOnWhatWasDropped(t *testing.T) {
 // leaves waits until a node has begun to leave.
 func (r *running) leaves(t *testing.T) {
 	t.Helper()
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		busy := false
 		r.node.do(func(d *driver) { busy = d.core.Leaving() })
 		if !busy {
@@ -155,7 +156,7 @@ func TestALinkThatEndsDoesNotOverflow(t *testing.T) {
 	var closing *outbox
 	nw.nodes[9].node.do(func(d *driver) { closing = d.peers[0].link.out })
 	nw.nodes[9].stop()
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		ended := false
 		nw.nodes[9].node.do(func(*driver) { ended = closing.closed })
 		if !ended {

@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // logText is what nodes have logged at the usual level.
@@ -36,10 +37,10 @@ func (l *logText) String() string {
 
 func (l *logText) config(c *Config) { c.Log = slog.New(slog.NewTextHandler(l, nil)) }
 
-func (l *logText) eventually(t *testing.T, pattern string) {
+func (l *logText) await(t *testing.T, pattern string) {
 	t.Helper()
 	wanted := regexp.MustCompile(pattern)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		if !wanted.MatchString(l.String()) {
 			return fmt.Errorf("the log lacks %s: %s", pattern, l)
 		}
@@ -56,7 +57,7 @@ func TestALinkThatEndsOnPurposeIsNoNews(t *testing.T) {
 	nw.nodes[3].end(t)
 	delete(nw.nodes, 3)
 	one := nw.client(1)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		s, err := one.Status(ctx(t))
 		if err == nil && s.Peers[1].Link == wire.LinkUp {
 			err = fmt.Errorf("the link is still up")
@@ -83,9 +84,9 @@ func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 			assert.NoError(t, err)
 		}
 		// Under the lock, node 1 cannot dial again: a new link would replace the old one before node 2 notices.
-		log.eventually(t, `level=WARN msg="link lost" peer=1 err=`)
+		log.await(t, `level=WARN msg="link lost" peer=1 err=`)
 	})
-	log.eventually(t, `msg="reconciliation brought missing messages" messages=5`)
+	log.await(t, `msg="reconciliation brought missing messages" messages=5`)
 	s, err := nw.client(2).Status(ctx(t))
 	require.NoError(t, err)
 	assert.EqualValues(t, 5, s.Traffic.Repaired)

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/view"
+	"gossip/internal/test/testenv"
 )
 
 // asMember gives a node a membership with a period, and no UDP.
@@ -42,7 +43,7 @@ func (mute) WriteTo(b []byte, _ net.Addr) (int, error) { return len(b), nil }
 func (nw *network) believes(node, member int, state string) {
 	nw.t.Helper()
 	c := nw.client(node)
-	eventually(nw.t, func() error {
+	testenv.Until(nw.t, func() error {
 		reply, err := c.Members(ctx(nw.t))
 		isSo := func(m wire.Member) bool { return m.ID == member && m.State == state }
 		if !slices.ContainsFunc(reply.Members, isSo) {
@@ -73,7 +74,7 @@ func TestSwimWhereUDPDoesNotPass(t *testing.T) {
 	t.Parallel()
 	var log logText
 	nw := start(t, chain(), asMember(t, "swim", "200ms"), withStrayUDP(t), log.config)
-	log.eventually(t, `cause="only TCP"`)
+	log.await(t, `cause="only TCP"`)
 	nw.believes(1, 4, "alive")
 	nw.publish(4, "hello")
 	nw.holds(1)

@@ -132,30 +132,12 @@ func ctx(t *testing.T) context.Context {
 	return c
 }
 
-// eventually calls check until it succeeds.
-func eventually(t *testing.T, check func() error) {
-	t.Helper()
-	enough := time.After(testTimeout)
-	// The pause grows, so that a long wait leaves the processors to the other tests.
-	for pause := 2 * time.Millisecond; ; pause = min(pause*5/4, 25*time.Millisecond) {
-		err := check()
-		if err == nil {
-			return
-		}
-		select {
-		case <-enough:
-			require.NoError(t, err)
-		case <-time.After(pause):
-		}
-	}
-}
-
 // arrivals waits until every node has exactly the wanted number of paths of each message.
 func (nw *network) arrivals(wanted func(id int, m wire.StoredMessage) int, messages int) {
 	nw.t.Helper()
 	for _, id := range nw.ids() {
 		c := nw.client(id)
-		eventually(nw.t, func() error {
+		testenv.Until(nw.t, func() error {
 			have, err := c.Messages(ctx(nw.t), wire.All)
 			if err != nil {
 				return err

@@ -116,7 +116,7 @@ func TestMemoryIsBoundedAgainstAPeerThatAsksAndNeverReads(t *testing.T) {
 	for i := range 2000 { // each asks for at least 250 kB
 		flood.say(requests[i%2])
 	}
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		var received int64
 		nw.nodes[9].node.do(func(d *driver) {
 			received = d.traffic.ControlReceived
@@ -143,7 +143,7 @@ func TestALinkToARemovedPeerEndsThoughItDoesNotRead(t *testing.T) {
 	nw.nodes[9].accept(t, 12, strings.Repeat("x", 1<<20-2)) // more than sockets hold, and less than an outbox
 	_, err := nw.client(9).SetPeers(ctx(t), nil)
 	require.NoError(t, err)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		waiting := 0
 		nw.nodes[9].node.do(func(*driver) { waiting = gone.out.backlog() })
 		if waiting > 0 {

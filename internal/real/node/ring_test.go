@@ -10,13 +10,14 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // seesRing waits until the ring of a node has exactly these members.
 func (nw *network) seesRing(node int, members ...gossip.NodeID) {
 	nw.t.Helper()
 	c := nw.client(node)
-	eventually(nw.t, func() error {
+	testenv.Until(nw.t, func() error {
 		reply, err := c.Ring(ctx(nw.t), wire.RingRequest{})
 		if !slices.Equal(reply.Members, members) {
 			return fmt.Errorf("node %d has the ring %v, not %v: %v", node, reply.Members, members, err)

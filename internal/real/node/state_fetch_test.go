@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/journal"
+	"gossip/internal/test/testenv"
 )
 
 func asFounder(c *Config) { c.Founder = true }
@@ -26,7 +27,7 @@ func (nw *network) isIncomplete(node int) bool {
 func (nw *network) becomesComplete(nodes ...int) {
 	nw.t.Helper()
 	for _, node := range nodes {
-		eventually(nw.t, func() error {
+		testenv.Until(nw.t, func() error {
 			if nw.isIncomplete(node) {
 				return fmt.Errorf("node %d is incomplete", node)
 			}

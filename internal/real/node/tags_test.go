@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/tag"
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 func (d *driver) read(key string) crdt.Value {
@@ -50,7 +51,7 @@ func TestChangesOfTagsSurviveTheProcess(t *testing.T) {
 		nw.setTags(1, time.Millisecond, "up=yes")
 		must(nw.client(1).ChangeTags(ctx(t), tag.Change{Remove: []string{"old"}}))(t)
 		nw.restart(1, func(*Config) {})
-		eventually(t, func() error {
+		testenv.Until(t, func() error {
 			reply := nw.setTags(1, 0)
 			if got := strings.Join(reply.Tags, " "); got != "lease=x role=cache" || len(reply.TTLMS) != 1 {
 				return fmt.Errorf("%s has kept %+v", name, reply)

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // leave has a node serve a caller that has left a request, and cannot be identified.
@@ -68,7 +69,7 @@ func TestPathsOfHighRelayLimitsDoNotUseUpTheShare(t *testing.T) {
 		if !fits {
 			return
 		}
-		eventually(t, func() error {
+		testenv.Until(t, func() error {
 			if nw.statusOf(1).Traffic.RelaysReceived < int64(sent*2*64) {
 				return fmt.Errorf("message %d is still on its way", sent)
 			}
@@ -105,7 +106,7 @@ func TestAnUnidentifiedRelayReplacesNoText(t *testing.T) {
 	nw.setConditions(2, 3, wire.Conditions{Separated: true})
 	nw.publish(1, "the real text")
 	var real wire.StoredMessage
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		if nw.statusOf(2).Messages == 0 {
 			return fmt.Errorf("node 2 has no message")
 		}
@@ -120,7 +121,7 @@ func TestAnUnidentifiedRelayReplacesNoText(t *testing.T) {
 	nw.leave(3, fmt.Sprintf(`/RELAY:1|["b_%d", [1, 2]]`, real.TimeNS))
 	nw.setConditions(2, 3, wire.Conditions{})
 	for id := 1; id <= 3; id++ {
-		eventually(t, func() error {
+		testenv.Until(t, func() error {
 			if have := nw.statusOf(id).Messages; have != 2 {
 				return fmt.Errorf("node %d has %d messages", id, have)
 			}
@@ -169,7 +170,7 @@ func TestUnidentifiedCallersRemoveOnlyTheDead(t *testing.T) {
 			nw.leave(1, fmt.Sprintf("/REMOVE:%d\n", id))
 		}
 	}
-	eventually(t, func() (err error) {
+	testenv.Until(t, func() (err error) {
 		nw.nodes[1].node.do(func(d *driver) {
 			for _, p := range d.peers {
 				if p.removalRequests > 0 {
@@ -192,7 +193,7 @@ func TestAnUnidentifiedRemovalWaitsForTheDeath(t *testing.T) {
 	assert.Equal(t, int64(1), nw.statusOf(1).Refused.Unidentified, "so far")
 	nw.nodes[2].end(t)
 	delete(nw.nodes, 2)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		if s := nw.statusOf(1); len(s.Peers) > 0 || s.Refused.Unidentified > 0 {
 			return fmt.Errorf("peers %v, refused %v", s.Peers, s.Refused)
 		}

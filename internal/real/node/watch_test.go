@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
 // watcherConn opens a connection and subscribes to all events.
@@ -80,7 +81,7 @@ func event(t *testing.T, in *bufio.Reader) (e wire.Event) {
 // watching waits until a node has the wanted number of watchers.
 func (r *running) watching(t *testing.T, want int) {
 	t.Helper()
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		var have int
 		r.node.do(func(d *driver) { have = len(d.watchers) })
 		if have != want {
@@ -233,7 +234,7 @@ func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
 		require.NoError(t, conn.Close())
 	}
 	nw.nodes[1].watching(t, 0)
-	eventually(t, func() error {
+	testenv.Until(t, func() error {
 		cs := &nw.nodes[1].node.conns
 		cs.mu.Lock()
 		defer cs.mu.Unlock()
