@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/flags"
@@ -33,7 +34,14 @@ type Options struct {
 }
 
 // NewOptions returns the defaults. The caller sets Network.
-func NewOptions() *Options { return &Options{Config: node.DefaultConfig()} }
+func NewOptions() *Options {
+	cfg := node.DefaultConfig()
+
+	// A node gives up on a silent peer after a quarter of the time that a command waits for a silent node. A test that
+	// raises the second limit needs the first one raised too, or a peer that waits for a CPU would confirm no message.
+	cfg.StallTime = max(cfg.StallTime, statedir.StallTimeout()/4)
+	return &Options{Config: cfg}
+}
 
 // RequiredFlags lists the flags that have no default.
 func RequiredFlags() []string { return []string{"id", "listen"} }
