@@ -53,37 +53,45 @@ func TestNodesAgreeOnTheMean(t *testing.T) {
 		{"averaging, slower and slower", "averaging", map[string]string{"max_interval": "50ms"}, 3.5},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			nw := launch(t, ringOf(6), aggregating(c.protocol, c.params))
-			nw.estimates(c.want)
+			inVirtualTime(t, func(t *testing.T) {
+				nw := launch(t, ringOf(6), aggregating(c.protocol, c.params))
+				nw.estimates(c.want)
+			})
 		})
 	}
 }
 
 func TestNodesBeginWithTheirValue(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, ringOf(5), aggregating("averaging", nil), func(c *Config) {
-		value := []float64{1e9, -1e9, 0, 0.5, 0.75}[c.ID-1]
-		c.Value = &value
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, ringOf(5), aggregating("averaging", nil), func(c *Config) {
+			value := []float64{1e9, -1e9, 0, 0.5, 0.75}[c.ID-1]
+			c.Value = &value
+		})
+		nw.estimates(0.25)
 	})
-	nw.estimates(0.25)
 }
 
 func TestWhoAggregatesSpreadsNoMessages(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, ringOf(5), aggregating("pushsum", nil))
-	_, err := nw.client(1).Publish(ctx(t), "hello", 1)
-	assert.ErrorContains(t, err, "pushsum does not spread messages")
-	all, err := nw.client(1).Messages(ctx(t), wire.All)
-	require.NoError(t, err)
-	assert.Empty(t, all)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, ringOf(5), aggregating("pushsum", nil))
+		_, err := nw.client(1).Publish(ctx(t), "hello", 1)
+		assert.ErrorContains(t, err, "pushsum does not spread messages")
+		all, err := nw.client(1).Messages(ctx(t), wire.All)
+		require.NoError(t, err)
+		assert.Empty(t, all)
+	})
 }
 
 func TestNoEstimateWithoutAggregation(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, ringOf(5))
-	s, err := nw.client(1).Status(ctx(t))
-	require.NoError(t, err)
-	assert.Nil(t, s.Estimate)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, ringOf(5))
+		s, err := nw.client(1).Status(ctx(t))
+		require.NoError(t, err)
+		assert.Nil(t, s.Estimate)
+	})
 }
 
 func TestConfigOfAggregation(t *testing.T) {

@@ -36,39 +36,41 @@ func TestAwaitByID(t *testing.T) {
 
 func TestAwaitIDsOverTheWire(t *testing.T) {
 	t.Parallel()
-	nw := pair(t)
-	var ids []wire.OptionalID
-	for _, text := range []string{"one", "two", "three", "four"} {
-		accepted, err := nw.client(1).Publish(ctx(t), text, 1)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t)
+		var ids []wire.OptionalID
+		for _, text := range []string{"one", "two", "three", "four"} {
+			accepted, err := nw.client(1).Publish(ctx(t), text, 1)
+			require.NoError(t, err)
+			ids = append(ids, wire.OptionalID(accepted.ID))
+		}
+		c, timeout := nw.client(2), testTimeout.Milliseconds()
+		a, err := c.Await(ctx(t), wire.AwaitRequest{ID: ids[3], TimeoutMS: timeout})
 		require.NoError(t, err)
-		ids = append(ids, wire.OptionalID(accepted.ID))
-	}
-	c, timeout := nw.client(2), testTimeout.Milliseconds()
-	a, err := c.Await(ctx(t), wire.AwaitRequest{ID: ids[3], TimeoutMS: timeout})
-	require.NoError(t, err)
-	assert.True(t, a.Held)
-	a, err = c.Await(ctx(t), wire.AwaitRequest{ID: "five_1"})
-	require.NoError(t, err)
-	assert.False(t, a.Held)
-	a, err = c.Await(ctx(t), wire.AwaitRequest{Origin: 1, FromID: ids[1], ToID: ids[2], Messages: 2,
-		TimeoutMS: timeout})
-	require.NoError(t, err)
-	assert.True(t, a.Held)
-	assert.Equal(t, 2, a.Messages)
+		assert.True(t, a.Held)
+		a, err = c.Await(ctx(t), wire.AwaitRequest{ID: "five_1"})
+		require.NoError(t, err)
+		assert.False(t, a.Held)
+		a, err = c.Await(ctx(t), wire.AwaitRequest{Origin: 1, FromID: ids[1], ToID: ids[2], Messages: 2,
+			TimeoutMS: timeout})
+		require.NoError(t, err)
+		assert.True(t, a.Held)
+		assert.Equal(t, 2, a.Messages)
 
-	for bad, want := range map[wire.AwaitRequest]string{
-		{ID: "one"}:                                     "id: message ID has no underscore",
-		{Origin: 1, ToID: "one_-1"}:                     "to_id: message ID has the invalid time",
-		{Origin: 1, FromID: ids[0]}:                     "needs to_id",
-		{ID: ids[0], TimeNS: 1}:                         "either id or time_ns",
-		{ID: ids[0], Messages: 1}:                       "either id for one message",
-		{Origin: 1, ID: ids[0], ToID: ids[1]}:           "restrict the count",
-		{Origin: 1, FromID: ids[1], ToID: ids[0]}:       "restrict the count",
-		{Origin: 1, FromID: ids[0], FromNS: 1, ToNS: 2}: "either from_id or from_ns",
-	} {
-		_, err := c.Await(ctx(t), bad)
-		assert.ErrorContains(t, err, want)
-	}
+		for bad, want := range map[wire.AwaitRequest]string{
+			{ID: "one"}:                                     "id: message ID has no underscore",
+			{Origin: 1, ToID: "one_-1"}:                     "to_id: message ID has the invalid time",
+			{Origin: 1, FromID: ids[0]}:                     "needs to_id",
+			{ID: ids[0], TimeNS: 1}:                         "either id or time_ns",
+			{ID: ids[0], Messages: 1}:                       "either id for one message",
+			{Origin: 1, ID: ids[0], ToID: ids[1]}:           "restrict the count",
+			{Origin: 1, FromID: ids[1], ToID: ids[0]}:       "restrict the count",
+			{Origin: 1, FromID: ids[0], FromNS: 1, ToNS: 2}: "either from_id or from_ns",
+		} {
+			_, err := c.Await(ctx(t), bad)
+			assert.ErrorContains(t, err, want)
+		}
+	})
 }
 
 func TestAnEmptyIDIsNotAWaitForNothing(t *testing.T) {

@@ -59,60 +59,66 @@ const tenOutboxes = 100
 
 func TestClientsWaitForPeersThatAreSlowAndLoseNothing(t *testing.T) {
 	t.Parallel()
-	nw, peers := launchWithPeers(t, time.Hour, 1, 2)
-	done := nw.publishAll(9, tenOutboxes)
-	nw.nodes[9].clientsWait(t, true)
-	require.Empty(t, done)
-	one, two := peers[0].count(wire.VerbRelay), peers[1].count(wire.VerbRelay) // from now on they read
-	require.NoError(t, <-done)
-	s, err := nw.client(9).Status(ctx(t))
-	require.NoError(t, err)
-	assert.Zero(t, s.Traffic.Overflows)
-	assert.EqualValues(t, 2*tenOutboxes, s.Traffic.RelaysSent)
-	nw.nodes[9].stopWhenSent()
-	assert.Equal(t, []int{tenOutboxes, tenOutboxes}, []int{<-one, <-two})
+	inVirtualTime(t, func(t *testing.T) {
+		nw, peers := launchWithPeers(t, time.Hour, 1, 2)
+		done := nw.publishAll(9, tenOutboxes)
+		nw.nodes[9].clientsWait(t, true)
+		require.Empty(t, done)
+		one, two := peers[0].count(wire.VerbRelay), peers[1].count(wire.VerbRelay) // from now on they read
+		require.NoError(t, <-done)
+		s, err := nw.client(9).Status(ctx(t))
+		require.NoError(t, err)
+		assert.Zero(t, s.Traffic.Overflows)
+		assert.EqualValues(t, 2*tenOutboxes, s.Traffic.RelaysSent)
+		nw.nodes[9].stopWhenSent()
+		assert.Equal(t, []int{tenOutboxes, tenOutboxes}, []int{<-one, <-two})
+	})
 }
 
 func TestClientsDoNotWaitForPeersThatStall(t *testing.T) {
 	t.Parallel()
-	const stall = 100 * time.Millisecond
-	nw, peers := launchWithPeers(t, stall, 1, 2)
-	began := time.Now()
-	require.NoError(t, <-nw.publishAll(9, tenOutboxes))
-	assert.GreaterOrEqual(t, time.Since(began), stall, "at first they wait")
-	s, err := nw.client(9).Status(ctx(t))
-	require.NoError(t, err)
-	assert.GreaterOrEqual(t, s.Traffic.Overflows, int64(2), "each gets the rest later")
-	var pokes []<-chan int
-	for _, p := range peers { // now they read, and learn that messages were dropped
-		pokes = append(pokes, p.count(gossip.Poke.Verb))
-	}
-	testenv.Until(t, func() (err error) {
-		nw.nodes[9].node.do(func(d *driver) {
-			for _, p := range d.peers {
-				if p.link.dropping || p.link.stalled {
-					err = fmt.Errorf("peer %d has taken everything, and counts as stalled", p.id)
+	inVirtualTime(t, func(t *testing.T) {
+		const stall = 100 * time.Millisecond
+		nw, peers := launchWithPeers(t, stall, 1, 2)
+		began := time.Now()
+		require.NoError(t, <-nw.publishAll(9, tenOutboxes))
+		assert.Equal(t, stall, time.Since(began), "at first they wait")
+		s, err := nw.client(9).Status(ctx(t))
+		require.NoError(t, err)
+		assert.GreaterOrEqual(t, s.Traffic.Overflows, int64(2), "each gets the rest later")
+		var pokes []<-chan int
+		for _, p := range peers { // now they read, and learn that messages were dropped
+			pokes = append(pokes, p.count(gossip.Poke.Verb))
+		}
+		testenv.Until(t, func() (err error) {
+			nw.nodes[9].node.do(func(d *driver) {
+				for _, p := range d.peers {
+					if p.link.dropping || p.link.stalled {
+						err = fmt.Errorf("peer %d has taken everything, and counts as stalled", p.id)
+					}
 				}
-			}
+			})
+			return err
 		})
-		return err
+		nw.nodes[9].stopWhenSent()
+		for _, heard := range pokes {
+			assert.Positive(t, <-heard)
+		}
 	})
-	nw.nodes[9].stopWhenSent()
-	for _, heard := range pokes {
-		assert.Positive(t, <-heard)
-	}
 }
 
 func TestOneSlowLinkAmongOthersHoldsNobodyUp(t *testing.T) {
 	t.Parallel()
-	nw, peers := launchWithPeers(t, time.Hour, 1, 2, 3)
-	for _, p := range peers[:2] {
-		go func() { _, _ = io.Copy(io.Discard, p.TCPConn) }()
-	}
-	require.NoError(t, <-nw.publishAll(9, tenOutboxes), "nobody waits for it")
-	s, err := nw.client(9).Status(ctx(t))
-	require.NoError(t, err)
-	assert.EqualValues(t, 1, s.Traffic.Overflows)
+	inVirtualTime(t, func(t *testing.T) {
+		nw, peers := launchWithPeers(t, time.Hour, 1, 2, 3)
+		for _, p := range peers[:2] {
+			go func() { _, _ = io.Copy(io.Discard, p.Conn) }()
+		}
+		require.NoError(t, <-nw.publishAll(9, tenOutboxes), "nobody waits for it")
+		s, err := nw.client(9).Status(ctx(t))
+		require.NoError(t, err)
+		assert.EqualValues(t, 1, s.Traffic.Overflows)
+	})
 }
 
 // A wait can end early because other links have room again. That says nothing about the rest.
@@ -141,11 +147,13 @@ func TestAPeerIsStalledOnlyAfterStallTime(t *testing.T) {
 
 func TestClientsThatWaitGoOnWhenTheLinksEnd(t *testing.T) {
 	t.Parallel()
-	nw, peers := launchWithPeers(t, time.Hour, 1, 2)
-	done := nw.publishAll(9, tenOutboxes)
-	nw.nodes[9].clientsWait(t, true)
-	for _, p := range peers {
-		require.NoError(t, p.Close())
-	}
-	require.NoError(t, <-done)
+	inVirtualTime(t, func(t *testing.T) {
+		nw, peers := launchWithPeers(t, time.Hour, 1, 2)
+		done := nw.publishAll(9, tenOutboxes)
+		nw.nodes[9].clientsWait(t, true)
+		for _, p := range peers {
+			require.NoError(t, p.Close())
+		}
+		require.NoError(t, <-done)
+	})
 }

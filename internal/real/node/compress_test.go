@@ -18,7 +18,7 @@ func compressing(c *Config) { c.Compress, c.NoSpares = true, true }
 // playCompressing is play for a peer that asks for frames. It also returns the node's reply.
 func (nw *network) playCompressing(peer, node int) (*played, string) {
 	conn := connect(nw.t, nw.nodes[node].addr)
-	p := &played{TCPConn: conn, t: nw.t, in: bufio.NewReader(conn)}
+	p := &played{Conn: conn, t: nw.t, in: bufio.NewReader(conn)}
 	open := wire.OpenRequest{Peer: peer, Network: "test", StartID: "run-1", Compress: wire.Deflate}
 	p.say(string(wire.AppendRequest(nil, wire.VerbOpen, open)))
 	return p, p.line()
@@ -43,76 +43,82 @@ func frameOf(t *testing.T, lines string) string {
 
 func TestOnlyPeersThatAskGetFrames(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1, 2}}, compressing)
-	asking, reply := nw.playCompressing(1, 9)
-	assert.Contains(t, reply, `"compress":"deflate"`)
-	other := nw.play(2, 9)
-	_, err := nw.client(9).Publish(ctx(t), repetitive, 1)
-	require.NoError(t, err)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1, 2}}, compressing)
+		asking, reply := nw.playCompressing(1, 9)
+		assert.Contains(t, reply, `"compress":"deflate"`)
+		other := nw.play(2, 9)
+		_, err := nw.client(9).Publish(ctx(t), repetitive, 1)
+		require.NoError(t, err)
 
-	plain, frame := other.lineWith("/RELAY"), asking.lineWith("/DEFLATE")
-	lines, err := wire.Unpack([]byte(strings.TrimSuffix(frame, "\n")), 1000)
-	require.NoError(t, err)
-	assert.Contains(t, string(lines), plain) // the first /SYNC may be in the same batch
-	traffic := nw.statusOf(9).Traffic
-	assert.EqualValues(t, len(lines)-len(frame), traffic.BytesSaved)
-	if string(lines) == plain {
-		assert.EqualValues(t, len(plain)+len(frame), traffic.BytesSent-traffic.ControlBytesSent)
-	}
+		plain, frame := other.lineWith("/RELAY"), asking.lineWith("/DEFLATE")
+		lines, err := wire.Unpack([]byte(strings.TrimSuffix(frame, "\n")), 1000)
+		require.NoError(t, err)
+		assert.Contains(t, string(lines), plain) // the first /SYNC may be in the same batch
+		traffic := nw.statusOf(9).Traffic
+		assert.EqualValues(t, len(lines)-len(frame), traffic.BytesSaved)
+		if string(lines) == plain {
+			assert.EqualValues(t, len(plain)+len(frame), traffic.BytesSent-traffic.ControlBytesSent)
+		}
 
-	relay := frameOf(t, `/RELAY:1|["`+repetitive+`_7", [2]]`+"\n")
-	other.say(relay)
-	assert.Contains(t, other.lineWith(`{"error"`), "both ends must agree")
-	assert.Contains(t, talk(t, nw.nodes[9].addr, relay), `"error"`, "a client")
-	nw.leave(9, relay)
-	assert.Equal(t, 1, nw.statusOf(9).Messages)
+		relay := frameOf(t, `/RELAY:1|["`+repetitive+`_7", [2]]`+"\n")
+		other.say(relay)
+		assert.Contains(t, other.lineWith(`{"error"`), "both ends must agree")
+		assert.Contains(t, talk(t, nw.nodes[9].addr, relay), `"error"`, "a client")
+		nw.leave(9, relay)
+		assert.Equal(t, 1, nw.statusOf(9).Messages)
+	})
 }
 
 func TestTheRulesOfALinkHoldInsideAFrame(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1, 2}}, compressing)
-	peer, _ := nw.playCompressing(1, 9)
-	relay := func(time, from int) string {
-		return fmt.Sprintf("/RELAY:1|[\"%s_%d\", [%d]]\n", repetitive, time, from)
-	}
-	valid := frameOf(t, relay(7, 1))
-	large := frameOf(t, strings.Repeat("x", 1<<20)+"\n")
-	for _, c := range [][2]string{
-		{frameOf(t, "/NEW:1|"+repetitive+"\n"), "unknown verb"},
-		{frameOf(t, `/STOP:{"run":"run-1","pad":"`+repetitive+`"}`+"\n"), "unknown verb"},
-		{frameOf(t, relay(7, 2)), "node 2"},
-		{frameOf(t, relay(7, 1)+valid), "nested"},
-		{valid[:len(valid)/2] + "\n", "invalid /DEFLATE"},
-		{strings.Replace(large, "1048577", "100", 1), "more than the declared 100 bytes"},
-		{strings.Replace(large, "1048577", "1000000000", 1), "exceeds the limit"},
-	} {
-		peer.say(c[0])
-		assert.Contains(t, peer.lineWith(`{"error"`), c[1])
-	}
-	assert.Zero(t, nw.statusOf(9).Messages)
-	peer.say(relay(1, 1) + frameOf(t, relay(2, 1)+relay(3, 1)) + relay(4, 1))
-	nw.holds(4)
-	for i, m := range nw.messagesOf(9) {
-		assert.Equal(t, fmt.Sprintf("%s_%d", repetitive, i+1), m.ID, "the order of the link")
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1, 2}}, compressing)
+		peer, _ := nw.playCompressing(1, 9)
+		relay := func(time, from int) string {
+			return fmt.Sprintf("/RELAY:1|[\"%s_%d\", [%d]]\n", repetitive, time, from)
+		}
+		valid := frameOf(t, relay(7, 1))
+		large := frameOf(t, strings.Repeat("x", 1<<20)+"\n")
+		for _, c := range [][2]string{
+			{frameOf(t, "/NEW:1|"+repetitive+"\n"), "unknown verb"},
+			{frameOf(t, `/STOP:{"run":"run-1","pad":"`+repetitive+`"}`+"\n"), "unknown verb"},
+			{frameOf(t, relay(7, 2)), "node 2"},
+			{frameOf(t, relay(7, 1)+valid), "nested"},
+			{valid[:len(valid)/2] + "\n", "invalid /DEFLATE"},
+			{strings.Replace(large, "1048577", "100", 1), "more than the declared 100 bytes"},
+			{strings.Replace(large, "1048577", "1000000000", 1), "exceeds the limit"},
+		} {
+			peer.say(c[0])
+			assert.Contains(t, peer.lineWith(`{"error"`), c[1])
+		}
+		assert.Zero(t, nw.statusOf(9).Messages)
+		peer.say(relay(1, 1) + frameOf(t, relay(2, 1)+relay(3, 1)) + relay(4, 1))
+		nw.holds(4)
+		for i, m := range nw.messagesOf(9) {
+			assert.Equal(t, fmt.Sprintf("%s_%d", repetitive, i+1), m.ID, "the order of the link")
+		}
+	})
 }
 
 func TestNodesWithAndWithoutCompressionWorkTogether(t *testing.T) {
 	t.Parallel()
-	nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2, 4}, 4: {3, 5}, 5: {4}}, func(c *Config) {
-		c.Compress = c.ID != 3 && c.ID != 5
-		for i := range c.Peers {
-			c.Peers[i].Upload, c.Peers[i].Latency = 1<<20, "1ms"
+	inVirtualTime(t, func(t *testing.T) {
+		nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2, 4}, 4: {3, 5}, 5: {4}}, func(c *Config) {
+			c.Compress = c.ID != 3 && c.ID != 5
+			for i := range c.Peers {
+				c.Peers[i].Upload, c.Peers[i].Latency = 1<<20, "1ms"
+			}
+		})
+		for _, id := range []int{1, 5} {
+			_, err := nw.client(id).Publish(ctx(t), repetitive, 1)
+			require.NoError(t, err)
+		}
+		nw.holds(2)
+		for id, saves := range map[int]bool{1: true, 2: true, 3: false, 4: false, 5: false} {
+			assert.Equal(t, saves, nw.statusOf(id).Traffic.BytesSaved > 0, "node %d", id)
 		}
 	})
-	for _, id := range []int{1, 5} {
-		_, err := nw.client(id).Publish(ctx(t), repetitive, 1)
-		require.NoError(t, err)
-	}
-	nw.holds(2)
-	for id, saves := range map[int]bool{1: true, 2: true, 3: false, 4: false, 5: false} {
-		assert.Equal(t, saves, nw.statusOf(id).Traffic.BytesSaved > 0, "node %d", id)
-	}
 }
 
 // batchingNode returns a node whose first link takes frames. The test plays its writer.

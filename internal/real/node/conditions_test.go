@@ -51,35 +51,37 @@ func (r *running) linkOf() (l *link) {
 
 func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.Peers[0].Latency = "30ms..60ms" })
-	one := nw.play(1, 9)
-	nw.linked()
-	c := nw.client(9)
-	const messages = 50
-	began := make([]time.Time, messages)
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.Peers[0].Latency = "30ms..60ms" })
+		one := nw.play(1, 9)
+		nw.linked()
+		c := nw.client(9)
+		const messages = 50
+		began := make([]time.Time, messages)
+		done := make(chan struct{})
+		go func() {
+			defer close(done)
+			for i := range began {
+				began[i] = time.Now()
+				_, err := c.Publish(ctx(t), fmt.Sprintf("message %d", i), 1)
+				assert.NoError(t, err)
+			}
+		}()
+		arrived := make([]time.Time, messages)
+		for i := range arrived {
+			line := one.line()
+			for !strings.HasPrefix(line, wire.VerbRelay) {
+				line = one.line()
+			}
+			arrived[i] = time.Now()
+			require.Contains(t, line, fmt.Sprintf(`"message %d_`, i))
+		}
+		<-done
 		for i := range began {
-			began[i] = time.Now()
-			_, err := c.Publish(ctx(t), fmt.Sprintf("message %d", i), 1)
-			assert.NoError(t, err)
+			assert.GreaterOrEqual(t, arrived[i].Sub(began[i]), 30*ms)
+			assert.LessOrEqual(t, arrived[i].Sub(began[i]), 60*ms)
 		}
-	}()
-	arrived := make([]time.Time, messages)
-	for i := range arrived {
-		line := one.line()
-		for !strings.HasPrefix(line, wire.VerbRelay) {
-			line = one.line()
-		}
-		arrived[i] = time.Now()
-		require.Contains(t, line, fmt.Sprintf(`"message %d_`, i))
-	}
-	<-done
-	for i := range began {
-		assert.GreaterOrEqual(t, arrived[i].Sub(began[i]), 30*ms)
-		assert.Less(t, arrived[i].Sub(began[i]), testTimeout/2)
-	}
+	})
 }
 
 func TestLatenciesHaveTheirDistribution(t *testing.T) {
@@ -195,46 +197,54 @@ func TestHeldPacketsCountTowardsTheLimitOnly(t *testing.T) {
 
 func TestWhatDoesNotFitBehindHeldPacketsComesByReconciliation(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) {
-		c.Protocol, c.OutboxLimit, c.StallTime = protocolOf("dedup", nil), 200_000, time.Hour
-		c.Peers[0].Latency = "20ms"
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) {
+			c.Protocol, c.OutboxLimit, c.StallTime = protocolOf("dedup", nil), 200_000, time.Hour
+			c.Peers[0].Latency = "20ms"
+		})
+		up := nw.nodes[1].linkOf()
+		const messages = 50
+		nw.nodes[1].accept(t, messages, strings.Repeat("x", 20_000))
+		s, err := nw.client(1).Status(ctx(t))
+		require.NoError(t, err)
+		assert.Positive(t, s.Traffic.Overflows)
+		nw.holds(messages)
+		assert.Same(t, up, nw.nodes[1].linkOf(), "the link stayed up")
 	})
-	up := nw.nodes[1].linkOf()
-	const messages = 50
-	nw.nodes[1].accept(t, messages, strings.Repeat("x", 20_000))
-	s, err := nw.client(1).Status(ctx(t))
-	require.NoError(t, err)
-	assert.Positive(t, s.Traffic.Overflows)
-	nw.holds(messages)
-	assert.Same(t, up, nw.nodes[1].linkOf(), "the link stayed up")
 }
 
 func TestANodeThatStopsHandsOnWhatItHeld(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) {
-		c.StopTimeout = testTimeout / 2
-		if c.ID == 1 {
-			c.Peers[0].Latency = "1h"
-		}
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) {
+			c.StopTimeout = testTimeout / 2
+			if c.ID == 1 {
+				c.Peers[0].Latency = "1h"
+			}
+		})
+		nw.nodes[1].accept(t, 10, "x")
+		stopped := nw.nodes[1].node.drain(departure{})
+		assert.Zero(t, stopped.Unsent)
+		assert.True(t, stopped.HandedOn, "its peer has all messages")
 	})
-	nw.nodes[1].accept(t, 10, "x")
-	stopped := nw.nodes[1].node.drain(departure{})
-	assert.Zero(t, stopped.Unsent)
-	assert.True(t, stopped.HandedOn, "its peer has all messages")
 }
 
 func TestBadConditionsAreRefused(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{1: {}})
-	for bad, why := range map[string]string{
-		`"loss":1.1`: "the loss 1.1 is", `"loss":-1`: "the loss -1 is", `"latency":"fast"`: `invalid latency: "fast" is not a duration`,
-	} {
-		answer := talk(t, nw.nodes[1].addr, `/CONNECT:{"id":7,"addr":"127.0.0.1:1",`+bad+"}\n")
-		assert.Contains(t, failure(t, answer), "peer 7: "+why)
-	}
-	nan := wire.Peer{ID: 7, Addr: "127.0.0.1:1", Conditions: wire.Conditions{Loss: math.NaN()}}
-	_, err := DefaultConfig().checkPeers([]wire.Peer{nan})
-	require.ErrorContains(t, err, "peer 7: the loss NaN is")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{1: {}})
+		for bad, why := range map[string]string{
+			`"loss":1.1`:       "the loss 1.1 is",
+			`"loss":-1`:        "the loss -1 is",
+			`"latency":"fast"`: `invalid latency: "fast" is not a duration`,
+		} {
+			answer := talk(t, nw.nodes[1].addr, `/CONNECT:{"id":7,"addr":"127.0.0.1:1",`+bad+"}\n")
+			assert.Contains(t, failure(t, answer), "peer 7: "+why)
+		}
+		nan := wire.Peer{ID: 7, Addr: "127.0.0.1:1", Conditions: wire.Conditions{Loss: math.NaN()}}
+		_, err := DefaultConfig().checkPeers([]wire.Peer{nan})
+		require.ErrorContains(t, err, "peer 7: the loss NaN is")
+	})
 }
 
 var requestKind = &gossip.PacketKind{Name: "request", Verb: "/REQUEST"}

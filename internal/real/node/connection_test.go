@@ -154,70 +154,78 @@ func (r *running) counted(see func(all map[*connection]struct{}) error) error {
 	return see(cs.all)
 }
 
+// An eviction must interrupt a write to a full socket.
 func TestClientsThatDoNotTakeTheirAnswersMakeRoom(t *testing.T) {
 	t.Parallel()
-	nw := launchFull(t, func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour })
-	for range 3 {
-		conn := connect(t, nw.nodes[9].addr)
-		_, err := io.WriteString(conn, "/MESSAGES:all\n")
-		require.NoError(t, err)
-		_, err = conn.Read(make([]byte, 1)) // so the node has begun its reply
-		require.NoError(t, err)
-	}
-	testenv.Until(t, func() error { // until its socket is full, the node is busy with each of them
-		c, err := client.Dial(ctx(t), nw.nodes[9].addr)
-		if err != nil {
-			return err
+	onRealSockets(t, func(t *testing.T) {
+		nw := launchFull(t, func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour })
+		for range 3 {
+			conn := connect(t, nw.nodes[9].addr)
+			_, err := io.WriteString(conn, "/MESSAGES:all\n")
+			require.NoError(t, err)
+			_, err = conn.Read(make([]byte, 1)) // so the node has begun its reply
+			require.NoError(t, err)
 		}
-		defer c.Close()
-		assert.Equal(t, 300, must(c.Status(ctx(t)))(t).Messages)
-		return nil
+		testenv.Until(t, func() error { // until its socket is full, the node is busy with each of them
+			c, err := client.Dial(ctx(t), nw.nodes[9].addr)
+			if err != nil {
+				return err
+			}
+			defer c.Close()
+			assert.Equal(t, 300, must(c.Status(ctx(t)))(t).Messages)
+			return nil
+		})
 	})
 }
 
+// A stop must interrupt a write to a full socket.
 func TestANodeStopsThoughAClientDoesNotTakeItsAnswers(t *testing.T) {
 	t.Parallel()
-	nw := launchFull(t, func(c *Config) { c.StopTimeout, c.RequestTimeout = 50*time.Millisecond, time.Hour })
-	for name, request := range map[string]string{
-		"one": "/GET:all|all\n", "many": "/OPEN:{}\n" + strings.Repeat("/MESSAGES:all\n", 10_000),
-	} {
-		conn := connect(t, nw.nodes[9].addr)
-		_, err := io.WriteString(conn, request)
-		require.NoError(t, err, name)
-		_, err = bufio.NewReader(conn).ReadByte()
-		require.NoError(t, err, name)
-	}
-	nw.nodes[9].end(t)
-	delete(nw.nodes, 9)
+	onRealSockets(t, func(t *testing.T) {
+		nw := launchFull(t, func(c *Config) { c.StopTimeout, c.RequestTimeout = 50*time.Millisecond, time.Hour })
+		for name, request := range map[string]string{
+			"one": "/GET:all|all\n", "many": "/OPEN:{}\n" + strings.Repeat("/MESSAGES:all\n", 10_000),
+		} {
+			conn := connect(t, nw.nodes[9].addr)
+			_, err := io.WriteString(conn, request)
+			require.NoError(t, err, name)
+			_, err = bufio.NewReader(conn).ReadByte()
+			require.NoError(t, err, name)
+		}
+		nw.nodes[9].end(t)
+		delete(nw.nodes, 9)
+	})
 }
 
 // If the node refuses a link, the connection stays an ordinary one: it counts, can be evicted, and does not
 // delay the end of the node.
 func TestARefusedLinkIsAConnection(t *testing.T) {
 	t.Parallel()
-	few := func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour }
-	nw := launch(t, map[int][]int{9: {1}}, few)
-	for _, open := range slices.Repeat([]string{
-		`{"peer":5,"network":"test","run":"run-1"}`,
-		`{"peer":1,"network":"x","run":"x"}`,
-		`{"peer":-1,"network":"test","run":"run-1"}`,
-	}, 2) {
-		answer, err := io.ReadAll(strangerAs(t, nw.nodes[9].addr, open))
-		require.NoError(t, err)
-		failure(t, string(answer))
-	}
-	require.NoError(t, nw.nodes[9].counted(func(all map[*connection]struct{}) error {
-		assert.Len(t, all, 3)
-		return nil
-	}))
-	peer := nw.play(1, 9)
-	require.NoError(t, nw.nodes[9].counted(func(all map[*connection]struct{}) error {
-		assert.Len(t, all, 2, "one was evicted for the peer, whose link does not count")
-		return nil
-	}))
-	require.NoError(t, peer.Close())
-	nw.nodes[9].end(t)
-	delete(nw.nodes, 9)
+	inVirtualTime(t, func(t *testing.T) {
+		few := func(c *Config) { c.MaxConnections, c.RequestTimeout = 3, time.Hour }
+		nw := launch(t, map[int][]int{9: {1}}, few)
+		for _, open := range slices.Repeat([]string{
+			`{"peer":5,"network":"test","run":"run-1"}`,
+			`{"peer":1,"network":"x","run":"x"}`,
+			`{"peer":-1,"network":"test","run":"run-1"}`,
+		}, 2) {
+			answer, err := io.ReadAll(strangerAs(t, nw.nodes[9].addr, open))
+			require.NoError(t, err)
+			failure(t, string(answer))
+		}
+		require.NoError(t, nw.nodes[9].counted(func(all map[*connection]struct{}) error {
+			assert.Len(t, all, 3)
+			return nil
+		}))
+		peer := nw.play(1, 9)
+		require.NoError(t, nw.nodes[9].counted(func(all map[*connection]struct{}) error {
+			assert.Len(t, all, 2, "one was evicted for the peer, whose link does not count")
+			return nil
+		}))
+		require.NoError(t, peer.Close())
+		nw.nodes[9].end(t)
+		delete(nw.nodes, 9)
+	})
 }
 
 // strangerAs tries to open a link with the given request.

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -19,42 +20,48 @@ const (
 
 func TestReconciliationWithAnOldPeer(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1}}, patient)
-	nw.holders(9)
-	peer := nw.play(1, 9)
-	require.Contains(t, peer.line(), `"hashes"`)
-	peer.say(`{"error":"another complaint"}` + "\n" + `/SYNC:{"session":1,"give":true,"ranges":[{"count":1,` +
-		`"fingerprint":"00000000000000000000000000000000"}]}` + "\n")
-	require.Contains(t, peer.line(), `"hashes"`)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1}}, patient)
+		nw.holders(9)
+		peer := nw.play(1, 9)
+		require.Contains(t, peer.line(), `"hashes"`)
+		peer.say(`{"error":"another complaint"}` + "\n" + `/SYNC:{"session":1,"give":true,"ranges":[{"count":1,` +
+			`"fingerprint":"00000000000000000000000000000000"}]}` + "\n")
+		require.Contains(t, peer.line(), `"hashes"`)
 
-	peer.say(refusesHashes + "\n" + refusesHashes + "\n")
-	assert.Equal(t, "/POKE:dropped\n", peer.line())
-	assert.Regexp(t, `^/SYNC:{"session":\d+,"take":true,"ranges":\[{"keys":\[\[9,\d+]]}]}\n$`, peer.line())
+		peer.say(refusesHashes + "\n" + refusesHashes + "\n")
+		assert.Equal(t, "/POKE:dropped\n", peer.line())
+		assert.Regexp(t, `^/SYNC:{"session":\d+,"take":true,"ranges":\[{"keys":\[\[9,\d+]]}]}\n$`, peer.line())
 
-	peer.say(`/SYNC:{"session":2,"take":true,"ranges":[{"keys":[]}]}` + "\n")
-	for !strings.HasPrefix(peer.line(), "/REPAIR:") {
-	}
-	assert.Equal(t, 1, nw.holders(9), "the peer is not asked to keep a spare")
-	traffic := must(json.Marshal(must(nw.client(9).Status(ctx(t)))(t).Traffic))(t)
-	assert.Contains(t, string(traffic), `"repairs_sent":1,"relays_sent":2,`)
+		peer.say(`/SYNC:{"session":2,"take":true,"ranges":[{"keys":[]}]}` + "\n")
+		for !strings.HasPrefix(peer.line(), "/REPAIR:") {
+		}
+		assert.Equal(t, 1, nw.holders(9), "the peer is not asked to keep a spare")
+		traffic := must(json.Marshal(must(nw.client(9).Status(ctx(t)))(t).Traffic))(t)
+		assert.Contains(t, string(traffic), `"repairs_sent":1,"relays_sent":2,`)
+	})
 }
 
 func TestAClientDoesNotWaitForAnOldPeer(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1}}, func(c *Config) { c.StallTime = 2 * testTimeout })
-	peer := nw.play(1, 9)
-	go func() {
-		for {
-			line, err := peer.in.ReadString('\n')
-			if err != nil {
-				return
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1}}, patient)
+		peer := nw.play(1, 9)
+		go func() {
+			for {
+				line, err := peer.in.ReadString('\n')
+				if err != nil {
+					return
+				}
+				if strings.HasPrefix(line, "/KEEP:") {
+					_, _ = peer.Write([]byte(refusesKeep + "\n")) // if it fails, so does the next read
+				}
 			}
-			if strings.HasPrefix(line, "/KEEP:") {
-				_, _ = peer.Write([]byte(refusesKeep + "\n")) // if it fails, so does the next read
-			}
-		}
-	}()
-	assert.Equal(t, 1, nw.holders(9))
+		}()
+		began := time.Now()
+		assert.Equal(t, 1, nw.holders(9))
+		assert.Zero(t, time.Since(began))
+	})
 }
 
 func TestAPacketForAnOldPeerIsACopy(t *testing.T) {

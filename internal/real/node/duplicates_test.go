@@ -23,10 +23,9 @@ func withUDP(c *Config) {
 
 // elsewhere returns the configuration of a node for a new port, with one peer.
 func (nw *network) elsewhere(id, peer int) Config {
-	cfg := nw.nodes[id].node.cfg
-	cfg.Listener = must(net.Listen("tcp", "127.0.0.1:0"))(nw.t)
+	cfg := nw.nodes[id].nextConfig()
+	cfg.Listener = listen(nw.t)
 	cfg.Addr, cfg.Peers = cfg.Listener.Addr().String(), []wire.Peer{{ID: peer, Addr: nw.nodes[peer].addr}}
-	cfg.Seed++
 	cfg.JoinsLate = true
 	if cfg.Datagrams != nil {
 		cfg.Datagrams = nil
@@ -37,18 +36,20 @@ func (nw *network) elsewhere(id, peer int) Config {
 
 // eachKindOfPair runs a test with linked nodes 1 and 2, for each membership and transport.
 func eachKindOfPair(t *testing.T, test func(t *testing.T, nw *network, log *logText)) {
-	run := func(name string, change ...func(*Config)) {
+	run := func(name string, within func(*testing.T, func(*testing.T)), change ...func(*Config)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			var log logText
-			nw := start(t, map[int][]int{1: {2}, 2: {1}}, append(change, log.config)...)
-			test(t, nw, &log)
+			within(t, func(t *testing.T) {
+				var log logText
+				nw := start(t, map[int][]int{1: {2}, 2: {1}}, append(change, log.config)...)
+				test(t, nw, &log)
+			})
 		})
 	}
-	run("static")
+	run("static", inVirtualTime)
 	for _, m := range catalog.Memberships()[1:] {
-		run(m.Name, asMember(t, m.Name, "20ms"))
-		run(m.Name+" with UDP", asMember(t, m.Name, "20ms"), withUDP)
+		run(m.Name, inVirtualTime, asMember(t, m.Name, "20ms"))
+		run(m.Name+" with UDP", onRealSockets, asMember(t, m.Name, "20ms"), withUDP)
 	}
 }
 
@@ -84,27 +85,31 @@ func TestRestartOnAnotherPortIsNoDuplicate(t *testing.T) {
 
 func TestAnotherNameOfAnAddressIsNoDuplicate(t *testing.T) {
 	t.Parallel()
-	start(t, map[int][]int{1: {2}, 2: {1}}, func(c *Config) {
-		c.Peers[0].Addr = strings.Replace(c.Peers[0].Addr, "127.0.0.1", "localhost", 1)
+	onRealSockets(t, func(t *testing.T) {
+		start(t, map[int][]int{1: {2}, 2: {1}}, func(c *Config) {
+			c.Peers[0].Addr = strings.Replace(c.Peers[0].Addr, "127.0.0.1", "localhost", 1)
+		})
 	})
 }
 
 // Node 1 hears from the later of two processes first. The earlier one must still keep the ID.
 func TestFirstNodeKeepsItsIDWhereItIsKnownLater(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{1: {}, 2: {}, 3: {}}, asMember(t, "swim", "100ms"))
-	first, cfg := nw.nodes[2], nw.elsewhere(2, 1)
-	later, ended := must(New(cfg))(t), make(chan error, 1)
-	running, stop := context.WithCancel(ctx(t))
-	defer stop()
-	go func() { ended <- later.Run(running) }()
-	nw.believes(1, 2, "alive")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{1: {}, 2: {}, 3: {}}, asMember(t, "swim", "100ms"))
+		first, cfg := nw.nodes[2], nw.elsewhere(2, 1)
+		later, ended := must(New(cfg))(t), make(chan error, 1)
+		running, stop := context.WithCancel(ctx(t))
+		defer stop()
+		go func() { ended <- later.Run(running) }()
+		nw.believes(1, 2, "alive")
 
-	first.node.do(func(d *driver) {
-		require.NoError(t, d.learnAddresses(3, fmt.Appendf(nil, "1=%s", nw.nodes[1].addr)))
-		d.reach(1)
+		first.node.do(func(d *driver) {
+			require.NoError(t, d.learnAddresses(3, fmt.Appendf(nil, "1=%s", nw.nodes[1].addr)))
+			d.reach(1)
+		})
+		var got *DuplicateError
+		require.ErrorAs(t, <-ended, &got)
+		assert.Equal(t, DuplicateError{ID: 2, First: first.addr, Later: cfg.Addr}, *got)
 	})
-	var got *DuplicateError
-	require.ErrorAs(t, <-ended, &got)
-	assert.Equal(t, DuplicateError{ID: 2, First: first.addr, Later: cfg.Addr}, *got)
 }

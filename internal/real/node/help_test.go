@@ -4,12 +4,10 @@ import (
 	"bufio"
 	"encoding/json"
 	"io"
-	"log/slog"
 	"net"
 	"strings"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -18,32 +16,40 @@ import (
 	"gossip/internal/core/wire"
 )
 
+// This is the basic exchange between clients and nodes over real TCP.
 func TestTheMainVerbsAsAPersonTypesThem(t *testing.T) {
 	t.Parallel()
-	nw := pair(t)
-	first, second := nw.nodes[1].addr, nw.nodes[2].addr
+	onRealSockets(t, func(t *testing.T) {
+		nw := pair(t, patient)
+		first, second := nw.nodes[1].addr, nw.nodes[2].addr
 
-	assert.Regexp(t, `^\{"id":"<b> & c_\d+","node":1,"holders":2\}\n$`, talk(t, first, "/new <b> & c\r\n"))
-	nw.holds(1)
-	assert.Regexp(t, `^\{"<b> & c_\d+": \[\[1, 2\]\]\}\n$`, talk(t, second, "/GET unread\r\n"))
-	assert.Equal(t, "{}\n", talk(t, second, "/GET unread\n"))
-	assert.Contains(t, talk(t, second, "/get\n"), "<b> & c_")
+		assert.Regexp(t, `^\{"id":"<b> & c_\d+","node":1,"holders":2\}\n$`, talk(t, first, "/new <b> & c\r\n"))
+		nw.holds(1)
+		assert.Regexp(t, `^\{"<b> & c_\d+": \[\[1, 2\]\]\}\n$`, talk(t, second, "/GET unread\r\n"))
+		assert.Equal(t, "{}\n", talk(t, second, "/GET unread\n"))
+		assert.Contains(t, talk(t, second, "/get\n"), "<b> & c_")
 
-	assert.Empty(t, talk(t, first, `/RELAY ["old_1", [2]]`+"\n"))
-	assert.Contains(t, talk(t, first, "/GET\n"), `"old_1": [[2, 1]]`)
+		assert.Empty(t, talk(t, first, `/RELAY ["old_1", [2]]`+"\n"))
+		assert.Contains(t, talk(t, first, "/GET\n"), `"old_1": [[2, 1]]`)
 
-	assert.Contains(t, talk(t, first, "/Peers\r\n"), "Gossip-Node-2")
-	assert.Equal(t, `{"node":1,"changed":true}`+"\n", talk(t, first, "/REMOVE 2\r\n"))
-	assert.Equal(t, "[]\n", talk(t, first, "/PEERS\n"))
+		assert.Contains(t, talk(t, first, "/Peers\r\n"), "Gossip-Node-2")
+		assert.Equal(t, `{"node":1,"changed":true}`+"\n", talk(t, first, "/REMOVE 2\r\n"))
+		assert.Equal(t, "[]\n", talk(t, first, "/PEERS\n"))
+	})
 }
 
 func TestAnHTTPRequestChangesNothing(t *testing.T) {
 	t.Parallel()
-	addr := pair(t).nodes[1].addr
-	for _, request := range []string{"GET /NEW HTTP/1.1\r\n\r\n", "POST / HTTP/1.1\r\nHost: x\r\n\r\n/NEW hello\r\n"} {
-		assert.Contains(t, failure(t, talk(t, addr, request)), "not a request")
-	}
-	assert.Equal(t, "{}\n", talk(t, addr, "/GET\n"))
+	inVirtualTime(t, func(t *testing.T) {
+		addr := pair(t).nodes[1].addr
+		for _, request := range []string{
+			"GET /NEW HTTP/1.1\r\n\r\n",
+			"POST / HTTP/1.1\r\nHost: x\r\n\r\n/NEW hello\r\n",
+		} {
+			assert.Contains(t, failure(t, talk(t, addr, request)), "not a request")
+		}
+		assert.Equal(t, "{}\n", talk(t, addr, "/GET\n"))
+	})
 }
 
 // helpOf returns the entries of /HELP, which a persistent connection gets as JSON.
@@ -56,19 +62,21 @@ func helpOf(t *testing.T, addr string) []wire.VerbHelpEntry {
 
 func TestHelpListsEveryVerbAndTheMainOnesFirst(t *testing.T) {
 	t.Parallel()
-	addr := pair(t).nodes[1].addr
-	help := talk(t, addr, "/help\n")
+	inVirtualTime(t, func(t *testing.T) {
+		addr := pair(t).nodes[1].addr
+		help := talk(t, addr, "/help\n")
 
-	assert.Regexp(t, `^/NEW hello .*\n/GET unread .*\n/PEERS .*\n/REMOVE 2 .*\n/RELAY .*\n\n`, help)
-	entries := helpOf(t, addr)
-	assert.Len(t, entries, len(verbs))
-	for _, entry := range entries {
-		assert.Contains(t, help, entry.Example)
-		assert.NotEmpty(t, entry.Summary, entry.Verb)
-	}
-	for line := range strings.Lines(help) {
-		assert.LessOrEqual(t, len(line), 80, line)
-	}
+		assert.Regexp(t, `^/NEW hello .*\n/GET unread .*\n/PEERS .*\n/REMOVE 2 .*\n/RELAY .*\n\n`, help)
+		entries := helpOf(t, addr)
+		assert.Len(t, entries, len(verbs))
+		for _, entry := range entries {
+			assert.Contains(t, help, entry.Example)
+			assert.NotEmpty(t, entry.Summary, entry.Verb)
+		}
+		for line := range strings.Lines(help) {
+			assert.LessOrEqual(t, len(line), 80, line)
+		}
+	})
 }
 
 // startFor starts the linked nodes 4 and 9, which support a verb, and returns the address of node 4.
@@ -99,8 +107,10 @@ func TestEveryExampleOfHelpWorks(t *testing.T) {
 	for i, h := range verbs {
 		t.Run(h.verb, func(t *testing.T) {
 			t.Parallel()
-			addr := startFor(t, h.verb)
-			assertWorks(t, addr, helpOf(t, addr)[i].Example)
+			inVirtualTime(t, func(t *testing.T) {
+				addr := startFor(t, h.verb)
+				assertWorks(t, addr, helpOf(t, addr)[i].Example)
+			})
 		})
 	}
 }
@@ -138,37 +148,38 @@ func TestAnErrorShowsARequestThatWorks(t *testing.T) {
 	for line, verb := range cases {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
-			addr := startFor(t, verb)
-			_, example, _ := strings.Cut(failure(t, talk(t, addr, line+"\n")), wire.BeforeExample)
-			require.Equal(t, verb, strings.Split(example, " ")[0])
-			assertWorks(t, addr, example)
+			inVirtualTime(t, func(t *testing.T) {
+				addr := startFor(t, verb)
+				_, example, _ := strings.Cut(failure(t, talk(t, addr, line+"\n")), wire.BeforeExample)
+				require.Equal(t, verb, strings.Split(example, " ")[0])
+				assertWorks(t, addr, example)
+			})
 		})
 	}
 }
 
 func TestErrorsWithoutAnExample(t *testing.T) {
 	t.Parallel()
-	nw := pair(t)
-	refusal := failure(t, talk(t, nw.nodes[1].addr, `/INPUT {"input":1}`))
-	assert.Equal(t, "the protocol does not aggregate values, so it takes no input", refusal, "no request would work")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t)
+		refusal := failure(t, talk(t, nw.nodes[1].addr, `/INPUT {"input":1}`))
+		assert.Equal(t, "the protocol does not aggregate values, so it takes no input", refusal,
+			"no request would work")
 
-	_, err := nw.client(1).Publish(ctx(t), "", 1)
-	assert.EqualError(t, err, "the text is empty", "the user of a command has typed no request")
+		_, err := nw.client(1).Publish(ctx(t), "", 1)
+		assert.EqualError(t, err, "the text is empty", "the user of a command has typed no request")
+	})
 }
 
 func TestAPersonHasTimeToType(t *testing.T) {
 	t.Parallel()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer listener.Close()
-	cfg := testConfig()
-	cfg.ID, cfg.Listener, cfg.Log = 1, listener, slog.New(slog.DiscardHandler)
 
 	for pause, want := range map[time.Duration]string{
 		time.Minute: "[]\n",
 		time.Hour:   `{"error":"timeout: no complete line within 5m0s"}` + "\n",
 	} {
-		synctest.Test(t, func(t *testing.T) {
+		inVirtualTime(t, func(t *testing.T) {
+			cfg := nodeConfig(t, 1, listen(t))
 			n, err := New(cfg)
 			require.NoError(t, err)
 			near, conn := net.Pipe()

@@ -6,12 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
 	"strings"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -50,8 +48,6 @@ func (nw *network) healthy(text string) {
 
 func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
 	t.Parallel()
-	nw := pair(t)
-	addr := nw.nodes[1].addr
 	cases := map[string]struct{ line, want string }{
 		"unknown verb":          {"/DANCE:now\n", "unknown verb"},
 		"no payload":            {"/POST\n", "the payload is missing"},
@@ -91,71 +87,77 @@ func TestBadLinesGetAnErrorAndHarmNothing(t *testing.T) {
 		"open a session twice":  {"/OPEN:{}\n/OPEN:{}\n", "this connection is already open"},
 		"cut in a session":      {"/OPEN:{}\n/REMOVE:2", ""},
 	}
-	for name, c := range cases {
-		t.Run(name, func(t *testing.T) {
-			answer := talk(t, addr, c.line)
+
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t)
+		for name, c := range cases {
+			answer := talk(t, nw.nodes[1].addr, c.line)
 			if lines := strings.SplitAfter(answer, "\n"); len(lines) > 2 {
 				answer = lines[len(lines)-2] // after the identity
 			}
-			assert.Contains(t, failure(t, answer), c.want)
-		})
-	}
-	peers, err := nw.client(1).Peers(ctx(t))
-	require.NoError(t, err)
-	assert.Len(t, peers, 1, "a cut /REMOVE removed nobody")
-	nw.healthy("after all that")
+			assert.Contains(t, failure(t, answer), c.want, name)
+		}
+		peers, err := nw.client(1).Peers(ctx(t))
+		require.NoError(t, err)
+		assert.Len(t, peers, 1, "a cut /REMOVE removed nobody")
+		nw.healthy("after all that")
+	})
 }
 
+// If the node closed its socket with unread input, the kernel would reset the connection and discard the reply.
 func TestBytesAfterARequestAreIgnored(t *testing.T) {
 	t.Parallel()
-	nw := pair(t)
-	answer := talk(t, nw.nodes[1].addr, "/PEERS:\n/REMOVE:2\n"+strings.Repeat("x", 1<<20))
-	assert.Contains(t, answer, "Gossip-Node-2")
-	peers, err := nw.client(1).Peers(ctx(t))
-	require.NoError(t, err)
-	assert.Len(t, peers, 1)
+	onRealSockets(t, func(t *testing.T) {
+		nw := pair(t)
+		answer := talk(t, nw.nodes[1].addr, "/PEERS:\n/REMOVE:2\n"+strings.Repeat("x", 1<<20))
+		assert.Contains(t, answer, "Gossip-Node-2")
+		peers, err := nw.client(1).Peers(ctx(t))
+		require.NoError(t, err)
+		assert.Len(t, peers, 1)
+	})
 }
 
+// Only a real socket shows whether unread input resets the connection.
 func TestALineOverTheLimitIsNeverBuffered(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
-	conn := connect(t, nw.nodes[1].addr)
-	limit := Config{TextLimit: 1000}.lineLimit()
-	go func() { // a hundred times the limit
-		block := bytes.Repeat([]byte("x"), limit)
-		for range 100 {
-			if _, err := conn.Write(block); err != nil {
-				return
+	onRealSockets(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
+		conn := connect(t, nw.nodes[1].addr)
+		limit := Config{TextLimit: 1000}.lineLimit()
+		go func() { // a hundred times the limit
+			block := bytes.Repeat([]byte("x"), limit)
+			for range 100 {
+				if _, err := conn.Write(block); err != nil {
+					return
+				}
 			}
-		}
-		_ = conn.CloseWrite()
-	}()
-	answer, err := io.ReadAll(conn)
-	require.NoError(t, err, "the answer survives the unread input")
-	assert.Contains(t, failure(t, string(answer)), "exceeds the limit")
-	nw.healthy("still here")
+			_ = conn.CloseWrite()
+		}()
+		answer, err := io.ReadAll(conn)
+		require.NoError(t, err, "the answer survives the unread input")
+		assert.Contains(t, failure(t, string(answer)), "exceeds the limit")
+		nw.healthy("still here")
+	})
 }
 
 func TestTextLimit(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
-	c := nw.client(1)
-	_, err := c.Publish(ctx(t), strings.Repeat("x", 1000), 1)
-	require.NoError(t, err)
-	_, err = c.Publish(ctx(t), strings.Repeat("x", 1001), 1)
-	require.ErrorContains(t, err, "the text has 1001 bytes, but the limit is 1000")
-	long := talk(t, nw.nodes[1].addr, "/NEW:1|"+strings.Repeat("x", 1001))
-	require.Contains(t, failure(t, long), "limit is 1000")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) { c.TextLimit = 1000 })
+		c := nw.client(1)
+		_, err := c.Publish(ctx(t), strings.Repeat("x", 1000), 1)
+		require.NoError(t, err)
+		_, err = c.Publish(ctx(t), strings.Repeat("x", 1001), 1)
+		require.ErrorContains(t, err, "the text has 1001 bytes, but the limit is 1000")
+		long := talk(t, nw.nodes[1].addr, "/NEW:1|"+strings.Repeat("x", 1001))
+		require.Contains(t, failure(t, long), "limit is 1000")
+	})
 }
 
 func TestASlowClientIsCutOff(t *testing.T) {
 	t.Parallel()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer listener.Close()
-	cfg := testConfig()
-	cfg.ID, cfg.Listener, cfg.Log = 1, listener, slog.New(slog.DiscardHandler)
-	synctest.Test(t, func(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T) {
+		cfg := nodeConfig(t, 1, listen(t))
 		n, err := New(cfg)
 		require.NoError(t, err)
 		near, conn := net.Pipe()
@@ -185,15 +187,17 @@ func TestASlowClientIsCutOff(t *testing.T) {
 
 func TestTooManyConnections(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) { c.MaxConnections = 20 })
-	idle := make([]*net.TCPConn, 100)
-	for i := range idle {
-		idle[i] = connect(t, nw.nodes[1].addr)
-	}
-	answer, err := io.ReadAll(idle[0])
-	require.NoError(t, err)
-	assert.Contains(t, failure(t, string(answer)), "too many connections (the limit is 20)")
-	nw.healthy("served all the same")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) { c.MaxConnections = 20 })
+		idle := make([]halfCloser, 100)
+		for i := range idle {
+			idle[i] = connect(t, nw.nodes[1].addr)
+		}
+		answer, err := io.ReadAll(idle[0])
+		require.NoError(t, err)
+		assert.Contains(t, failure(t, string(answer)), "too many connections (the limit is 20)")
+		nw.healthy("served all the same")
+	})
 }
 
 func TestABusyNodeRefusesWhatItCannotMakeRoomFor(t *testing.T) {
@@ -209,100 +213,106 @@ func TestABusyNodeRefusesWhatItCannotMakeRoomFor(t *testing.T) {
 
 func TestIncompleteLinesShareABudget(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) { c.InputBudget, c.RequestTimeout = 1<<20, time.Hour })
-	const clients = 8
-	answers := make(chan string, clients)
-	var open []*net.TCPConn
-	for range clients { // each line is within its limit, but two exceed the budget
-		conn := connect(t, nw.nodes[2].addr)
-		open = append(open, conn)
-		go func() {
-			_, err := conn.Write(bytes.Repeat([]byte("x"), 1<<20-1000))
-			answer, readErr := io.ReadAll(conn)
-			answers <- fmt.Sprint(string(answer), err, readErr)
-		}()
-	}
-	// At most one fits, and gets no reply before the end of its line.
-	for range clients - 1 {
-		assert.Contains(t, <-answers, "input buffers are full")
-	}
-	nw.healthy("while one line goes on")
-	for _, conn := range open {
-		_ = conn.CloseWrite()
-	}
-	<-answers
-	nw.healthy("still here")
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) { c.InputBudget, c.RequestTimeout = 1<<20, time.Hour })
+		const clients = 8
+		answers := make(chan string, clients)
+		var open []halfCloser
+		for range clients { // each line is within its limit, but two exceed the budget
+			conn := connect(t, nw.nodes[2].addr)
+			open = append(open, conn)
+			go func() {
+				_, err := conn.Write(bytes.Repeat([]byte("x"), 1<<20-1000))
+				answer, readErr := io.ReadAll(conn)
+				answers <- fmt.Sprint(string(answer), err, readErr)
+			}()
+		}
+		// At most one fits, and gets no reply before the end of its line.
+		for range clients - 1 {
+			assert.Contains(t, <-answers, "input buffers are full")
+		}
+		nw.healthy("while one line goes on")
+		for _, conn := range open {
+			_ = conn.CloseWrite()
+		}
+		<-answers
+		nw.healthy("still here")
+	})
 }
 
 func TestLinksWorkWhenStrangersHaveUsedTheBudgetUp(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) {
-		if c.ID == 2 {
-			c.InputBudget = 10_000
-		}
-	})
-	testenv.Until(t, func() error { // the second of the two is refused
-		conn := connect(t, nw.nodes[2].addr)
-		if _, err := conn.Write(bytes.Repeat([]byte("x"), 5000)); err != nil { // and no newline
+	inVirtualTime(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) {
+			if c.ID == 2 {
+				c.InputBudget = 10_000
+			}
+		})
+		testenv.Until(t, func() error { // the second of the two is refused
+			conn := connect(t, nw.nodes[2].addr)
+			if _, err := conn.Write(bytes.Repeat([]byte("x"), 5000)); err != nil { // and no newline
+				return err
+			}
+			busy := talk(t, nw.nodes[2].addr, "/PEERS:"+strings.Repeat("x", 5000))
+			if !strings.Contains(busy, "input buffers are full") {
+				return errors.New("the budget is not used up yet")
+			}
+			return nil
+		})
+		_, err := nw.client(1).Publish(ctx(t), strings.Repeat("y", 50_000), 1)
+		require.NoError(t, err)
+		receiver := nw.client(2)
+		testenv.Until(t, func() error {
+			s, err := receiver.Status(ctx(t))
+			if err == nil && s.Messages != 1 {
+				err = errors.New("the message has not arrived")
+			}
 			return err
-		}
-		busy := talk(t, nw.nodes[2].addr, "/PEERS:"+strings.Repeat("x", 5000))
-		if !strings.Contains(busy, "input buffers are full") {
-			return errors.New("the budget is not used up yet")
-		}
-		return nil
-	})
-	_, err := nw.client(1).Publish(ctx(t), strings.Repeat("y", 50_000), 1)
-	require.NoError(t, err)
-	receiver := nw.client(2)
-	testenv.Until(t, func() error {
-		s, err := receiver.Status(ctx(t))
-		if err == nil && s.Messages != 1 {
-			err = errors.New("the message has not arrived")
-		}
-		return err
+		})
 	})
 }
 
+// This test fills the real socket of a link.
 func TestAPeerThatDoesNotReadIsCutOffAndGetsEverythingLater(t *testing.T) {
 	t.Parallel()
-	nw := pair(t, func(c *Config) {
-		c.OutboxLimit = 100_000
-		if c.ID == 1 {
-			c.RedialMax = 20 * time.Millisecond
-		}
-	})
-	// The test plays node 2.
-	fake, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer fake.Close()
-	real := nw.nodes[2].addr
-	c := nw.client(1)
-	_, err = c.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: fake.Addr().String()}})
-	require.NoError(t, err)
-	conn, err := fake.Accept()
-	require.NoError(t, err)
-	defer conn.Close()
-	_, err = bufio.NewReader(conn).ReadString('\n')
-	require.NoError(t, err)
-	_, err = conn.Write(wire.AppendJSON(nil, wire.Identity{Node: 2, Network: "test", StartID: "run-1"}))
-	require.NoError(t, err)
+	onRealSockets(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) {
+			c.OutboxLimit = 100_000
+			if c.ID == 1 {
+				c.RedialMax = 20 * time.Millisecond
+			}
+		})
+		// The test plays node 2.
+		fake := listen(t)
+		defer fake.Close()
+		real := nw.nodes[2].addr
+		c := nw.client(1)
+		_, err := c.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: fake.Addr().String()}})
+		require.NoError(t, err)
+		conn, err := fake.Accept()
+		require.NoError(t, err)
+		defer conn.Close()
+		_, err = bufio.NewReader(conn).ReadString('\n')
+		require.NoError(t, err)
+		_, err = conn.Write(wire.AppendJSON(nil, wire.Identity{Node: 2, Network: "test", StartID: "run-1"}))
+		require.NoError(t, err)
 
-	require.Empty(t, must(c.Ready(ctx(t)))(t))
-	const messages = 60
-	for i := range messages { // far more than outbox and socket buffers hold
-		_, err := c.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 200_000)), 1)
-		require.NoError(t, err, "nobody waits for a peer that does not read")
-	}
-	_, err = c.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: real}})
-	require.NoError(t, err)
-	other := nw.client(2)
-	testenv.Until(t, func() error {
-		s, err := other.Status(ctx(t))
-		if err == nil && s.Messages != messages {
-			err = fmt.Errorf("node 2 has %d messages, not %d", s.Messages, messages)
+		require.Empty(t, must(c.Ready(ctx(t)))(t))
+		const messages = 60
+		for i := range messages { // far more than outbox and socket buffers hold
+			_, err := c.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 200_000)), 1)
+			require.NoError(t, err, "nobody waits for a peer that does not read")
 		}
-		return err
+		_, err = c.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: real}})
+		require.NoError(t, err)
+		other := nw.client(2)
+		testenv.Until(t, func() error {
+			s, err := other.Status(ctx(t))
+			if err == nil && s.Messages != messages {
+				err = fmt.Errorf("node 2 has %d messages, not %d", s.Messages, messages)
+			}
+			return err
+		})
 	})
 }
 

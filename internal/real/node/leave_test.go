@@ -49,34 +49,36 @@ func TestANodeThatStopsWhileAPeerPullsHandsOnTheRest(t *testing.T) {
 // A full outbox also drops packets of a leaving node. The node sends them again when the outbox is empty.
 func TestANodeThatStopsWithAFullOutboxHandsOnWhatWasDropped(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{1: {}, 2: {}}, func(c *Config) {
-		c.Protocol, c.OutboxLimit, c.StopTimeout = protocolOf("dedup", nil), 500_000, testTimeout
-	})
-	g := newGate(t, nw.nodes[2].addr)
-	_, err := nw.client(2).SetPeers(ctx(t), []wire.Peer{{ID: 1, Addr: nw.nodes[1].addr}})
-	require.NoError(t, err)
-	one := nw.client(1)
-	_, err = one.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: g.Addr().String()}})
-	require.NoError(t, err)
-	nw.linked()
-	g.hold(true)
-	const messages = 150
-	for i := range messages {
-		_, err := one.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 100_000)), 1)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{1: {}, 2: {}}, func(c *Config) {
+			c.Protocol, c.OutboxLimit, c.StopTimeout = protocolOf("dedup", nil), 500_000, 2*testTimeout
+		})
+		g := newGate(t, nw.nodes[2].addr)
+		_, err := nw.client(2).SetPeers(ctx(t), []wire.Peer{{ID: 1, Addr: nw.nodes[1].addr}})
 		require.NoError(t, err)
-	}
-	stopped := make(chan wire.StopReply, 1)
-	go func() {
-		s, err := one.Stop(ctx(t), wire.StopRequest{StartID: "run-1"}, nil)
-		assert.NoError(t, err)
-		stopped <- s
-	}()
-	nw.nodes[1].leaves(t)
-	g.hold(false)
-	assert.Equal(t, wire.StopReply{Node: 1, HandedOn: true}, <-stopped)
-	nw.nodes[1].end(t)
-	delete(nw.nodes, 1)
-	nw.holds(messages)
+		one := nw.client(1)
+		_, err = one.SetPeers(ctx(t), []wire.Peer{{ID: 2, Addr: g.Addr().String()}})
+		require.NoError(t, err)
+		nw.linked()
+		g.hold(true)
+		const messages = 150
+		for i := range messages {
+			_, err := one.Publish(ctx(t), fmt.Sprint(i, strings.Repeat("x", 100_000)), 1)
+			require.NoError(t, err)
+		}
+		stopped := make(chan wire.StopReply, 1)
+		go func() {
+			s, err := one.Stop(ctx(t), wire.StopRequest{StartID: "run-1"}, nil)
+			assert.NoError(t, err)
+			stopped <- s
+		}()
+		nw.nodes[1].leaves(t)
+		g.hold(false)
+		assert.Equal(t, wire.StopReply{Node: 1, HandedOn: true}, <-stopped)
+		nw.nodes[1].end(t)
+		delete(nw.nodes, 1)
+		nw.holds(messages)
+	})
 }
 
 // leaves waits until a node has begun to leave.
@@ -108,20 +110,22 @@ func TestStopTellsWhetherAPeerTookOver(t *testing.T) {
 		"the whole network":   {map[int][]int{1: {2}}, 3, wire.StopRequest{WholeNetwork: true}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			nw := launch(t, test.peers, func(c *Config) {
-				c.StopTimeout = 50 * time.Millisecond
+			inVirtualTime(t, func(t *testing.T) {
+				nw := launch(t, test.peers, func(c *Config) {
+					c.StopTimeout = 50 * time.Millisecond
+					if len(test.peers) > 1 {
+						c.StopTimeout = testTimeout / 2
+					}
+				})
 				if len(test.peers) > 1 {
-					c.StopTimeout = testTimeout / 2
+					nw.linked()
 				}
+				nw.nodes[1].accept(t, test.messages, "x")
+				test.stop.StartID = "run-1"
+				s, err := nw.client(1).Stop(ctx(t), test.stop, nil)
+				require.NoError(t, err)
+				assert.Equal(t, test.handedOn, s.HandedOn)
 			})
-			if len(test.peers) > 1 {
-				nw.linked()
-			}
-			nw.nodes[1].accept(t, test.messages, "x")
-			test.stop.StartID = "run-1"
-			s, err := nw.client(1).Stop(ctx(t), test.stop, nil)
-			require.NoError(t, err)
-			assert.Equal(t, test.handedOn, s.HandedOn)
 		})
 	}
 }
@@ -146,26 +150,28 @@ func (c counting) Handle(_ context.Context, r slog.Record) error {
 // log.
 func TestALinkThatEndsDoesNotOverflow(t *testing.T) {
 	t.Parallel()
-	var lines atomic.Int64
-	nw := launch(t, map[int][]int{9: {1, 2}}, func(c *Config) {
-		c.Log = slog.New(counting{"outbox full", &lines})
+	inVirtualTime(t, func(t *testing.T) {
+		var lines atomic.Int64
+		nw := launch(t, map[int][]int{9: {1, 2}}, func(c *Config) {
+			c.Log = slog.New(counting{"outbox full", &lines})
+		})
+		nw.play(1, 9)
+		two := nw.play(2, 9)
+		nw.linked()
+		var closing *outbox
+		nw.nodes[9].node.do(func(d *driver) { closing = d.peers[0].link.out })
+		nw.nodes[9].stop()
+		testenv.Until(t, func() error {
+			ended := false
+			nw.nodes[9].node.do(func(*driver) { ended = closing.closed })
+			if !ended {
+				return fmt.Errorf("the link to node 1 does not end")
+			}
+			return nil
+		})
+		two.say(`/RELAY:1|["hello_2048000000000002", [2]]` + "\n")
+		require.NoError(t, <-nw.nodes[9].done)
+		delete(nw.nodes, 9)
+		assert.Zero(t, lines.Load())
 	})
-	nw.play(1, 9)
-	two := nw.play(2, 9)
-	nw.linked()
-	var closing *outbox
-	nw.nodes[9].node.do(func(d *driver) { closing = d.peers[0].link.out })
-	nw.nodes[9].stop()
-	testenv.Until(t, func() error {
-		ended := false
-		nw.nodes[9].node.do(func(*driver) { ended = closing.closed })
-		if !ended {
-			return fmt.Errorf("the link to node 1 does not end")
-		}
-		return nil
-	})
-	two.say(`/RELAY:1|["hello_2048000000000002", [2]]` + "\n")
-	require.NoError(t, <-nw.nodes[9].done)
-	delete(nw.nodes, 9)
-	assert.Zero(t, lines.Load())
 }

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"log/slog"
 	"net"
 	"testing"
 	"testing/synctest"
@@ -26,13 +25,9 @@ func (c deadlineConn) SetDeadline(at time.Time) error {
 // A peer can be removed as soon as its link is up. The link then has a deadline, which must stay.
 func TestALinkEndsThoughItsPeerIsRemovedAtOnce(t *testing.T) {
 	t.Parallel()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer listener.Close()
-	cfg := testConfig()
-	cfg.ID, cfg.Listener, cfg.Log = 9, listener, slog.New(slog.DiscardHandler)
-	cfg.Peers = []wire.Peer{{ID: 1, Addr: "127.0.0.1:1"}}
-	synctest.Test(t, func(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T) {
+		cfg := nodeConfig(t, 9, listen(t))
+		cfg.Peers = []wire.Peer{{ID: 1, Addr: "127.0.0.1:1"}}
 		n, err := New(cfg)
 		require.NoError(t, err)
 		defer n.cancel()

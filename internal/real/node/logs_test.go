@@ -51,63 +51,69 @@ func (l *logText) await(t *testing.T, pattern string) {
 // A node that leaves says goodbye. So its peers log nothing.
 func TestALinkThatEndsOnPurposeIsNoNews(t *testing.T) {
 	t.Parallel()
-	var log logText
-	nw := launch(t, map[int][]int{1: {2, 3}, 2: {1, 3}, 3: {1, 2}}, log.config)
-	nw.linked()
-	nw.nodes[3].end(t)
-	delete(nw.nodes, 3)
-	one := nw.client(1)
-	testenv.Until(t, func() error {
-		s, err := one.Status(ctx(t))
-		if err == nil && s.Peers[1].Link == wire.LinkUp {
-			err = fmt.Errorf("the link is still up")
-		}
-		return err
+	inVirtualTime(t, func(t *testing.T) {
+		var log logText
+		nw := launch(t, map[int][]int{1: {2, 3}, 2: {1, 3}, 3: {1, 2}}, log.config)
+		nw.linked()
+		nw.nodes[3].end(t)
+		delete(nw.nodes, 3)
+		one := nw.client(1)
+		testenv.Until(t, func() error {
+			s, err := one.Status(ctx(t))
+			if err == nil && s.Peers[1].Link == wire.LinkUp {
+				err = fmt.Errorf("the link is still up")
+			}
+			return err
+		})
+		_, err := one.SetPeers(ctx(t), nil)
+		require.NoError(t, err)
+		nw.nodes[2].end(t)
+		delete(nw.nodes, 2)
+		assert.NotContains(t, log.String(), "link")
 	})
-	_, err := one.SetPeers(ctx(t), nil)
-	require.NoError(t, err)
-	nw.nodes[2].end(t)
-	delete(nw.nodes, 2)
-	assert.NotContains(t, log.String(), "link")
 }
 
 // A link that fails is lost. One line tells how many messages came by reconciliation when it was up again.
 func TestTheLogTellsOfALostLinkAndItsRepair(t *testing.T) {
 	t.Parallel()
-	var log logText
-	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
-	nw.linked()
-	nw.nodes[1].node.do(func(d *driver) {
-		d.peers[0].link.abort()
-		for i := range 5 {
-			_, err := d.publish(wire.PostRequest{Text: fmt.Sprint(i), Relays: 1})
-			assert.NoError(t, err)
-		}
-		// Under the lock, node 1 cannot dial again: a new link would replace the old one before node 2 notices.
+	inVirtualTime(t, func(t *testing.T) {
+		var log logText
+		nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
+		nw.linked()
+		nw.nodes[1].node.do(func(d *driver) {
+			d.peers[0].link.abort()
+			for i := range 5 {
+				_, err := d.publish(wire.PostRequest{Text: fmt.Sprint(i), Relays: 1})
+				assert.NoError(t, err)
+			}
+		})
 		log.await(t, `level=WARN msg="link lost" peer=1 err=`)
+		log.await(t, `msg="reconciliation brought missing messages" messages=5`)
+		s, err := nw.client(2).Status(ctx(t))
+		require.NoError(t, err)
+		assert.EqualValues(t, 5, s.Traffic.Repaired)
 	})
-	log.await(t, `msg="reconciliation brought missing messages" messages=5`)
-	s, err := nw.client(2).Status(ctx(t))
-	require.NoError(t, err)
-	assert.EqualValues(t, 5, s.Traffic.Repaired)
 }
 
 // A link that a fault takes down is not lost: the log of both nodes says who did it.
 func TestTheLogTellsOfFaults(t *testing.T) {
 	t.Parallel()
-	var log logText
-	nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
-	nw.linked()
-	for _, c := range []wire.Conditions{{Separated: true}, {}, {Loss: 1}, {}} {
-		nw.setConditions(2, 1, c)
-		nw.setConditions(1, 2, c)
-		for _, peer := range []int{1, 2} {
-			assert.Contains(t, log.String(), fmt.Sprintf(
-				`level=WARN msg="a fault changes the link" peer=%d cut=%v separated=%v`, peer, c.Loss == 1, c.Separated))
-		}
+	inVirtualTime(t, func(t *testing.T) {
+		var log logText
+		nw := launch(t, map[int][]int{1: {2}, 2: {1}}, log.config)
 		nw.linked()
-	}
-	assert.NotContains(t, log.String(), "lost")
+		for _, c := range []wire.Conditions{{Separated: true}, {}, {Loss: 1}, {}} {
+			nw.setConditions(2, 1, c)
+			nw.setConditions(1, 2, c)
+			for _, peer := range []int{1, 2} {
+				assert.Contains(t, log.String(), fmt.Sprintf(
+					`level=WARN msg="a fault changes the link" peer=%d cut=%v separated=%v`,
+					peer, c.Loss == 1, c.Separated))
+			}
+			nw.linked()
+		}
+		assert.NotContains(t, log.String(), "lost")
+	})
 }
 
 // The goodbye comes last, also if packets were held by a latency.

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/view"
+	"gossip/internal/test/memnet"
 	"gossip/internal/test/testenv"
 )
 
@@ -39,6 +40,27 @@ type mute struct{ net.PacketConn }
 
 func (mute) WriteTo(b []byte, _ net.Addr) (int, error) { return len(b), nil }
 
+// withBlockedUDP gives a node a fake socket that neither sends nor receives anything.
+func withBlockedUDP(c *Config) {
+	c.Datagrams = blocked{closed: make(chan struct{})}
+	c.Key = []byte("the key of this test")
+}
+
+type blocked struct {
+	mute
+	closed chan struct{}
+}
+
+func (b blocked) ReadFrom([]byte) (int, net.Addr, error) {
+	<-b.closed
+	return 0, nil, net.ErrClosed
+}
+
+func (b blocked) Close() error {
+	close(b.closed)
+	return nil
+}
+
 // believes waits until a node considers a member something.
 func (nw *network) believes(node, member int, state string) {
 	nw.t.Helper()
@@ -60,24 +82,28 @@ func TestOneContactIsEnoughToJoin(t *testing.T) {
 	t.Parallel()
 	for _, m := range catalog.Memberships()[1:] {
 		t.Run(m.Name, func(t *testing.T) {
-			nw := start(t, chain(), asMember(t, m.Name, "200ms"))
-			nw.believes(1, 4, "alive")
-			nw.believes(4, 1, "alive")
-			nw.publish(1, "hello")
-			nw.holds(1)
-			assert.Contains(t, talk(t, nw.nodes[1].addr, "/REMOVE:2\n"), "membership protocol chooses them")
+			inVirtualTime(t, func(t *testing.T) {
+				nw := start(t, chain(), asMember(t, m.Name, "200ms"))
+				nw.believes(1, 4, "alive")
+				nw.believes(4, 1, "alive")
+				nw.publish(1, "hello")
+				nw.holds(1)
+				assert.Contains(t, talk(t, nw.nodes[1].addr, "/REMOVE:2\n"), "membership protocol chooses them")
+			})
 		})
 	}
 }
 
 func TestSwimWhereUDPDoesNotPass(t *testing.T) {
 	t.Parallel()
-	var log logText
-	nw := start(t, chain(), asMember(t, "swim", "200ms"), withStrayUDP(t), log.config)
-	log.await(t, `cause="only TCP"`)
-	nw.believes(1, 4, "alive")
-	nw.publish(4, "hello")
-	nw.holds(1)
+	inVirtualTime(t, func(t *testing.T) {
+		var log logText
+		nw := start(t, chain(), asMember(t, "swim", "200ms"), withBlockedUDP, log.config)
+		log.await(t, `cause="only TCP"`)
+		nw.believes(1, 4, "alive")
+		nw.publish(4, "hello")
+		nw.holds(1)
+	})
 }
 
 func TestRawDatagramsArrive(t *testing.T) {
@@ -94,43 +120,46 @@ func TestRawDatagramsArrive(t *testing.T) {
 
 func TestOnlySignedDatagramsCount(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{1: {2}}, asMember(t, "swim", "1h"), withStrayUDP(t))
-	nw.believes(1, 2, "alive")
-	node := nw.nodes[1].node
-	sign := func(c Config, to gossip.NodeID, body string) []byte {
-		return append(c.header(2, to, time.Duration(time.Now().Add(time.Second).UnixNano()), []byte(body)),
-			body...)
-	}
-	const goodbye = "/AT:\n/NEWS:[0,[2,3,0,0]]\n"
-	otherKey, otherRun := node.cfg, node.cfg
-	otherKey.Key, otherRun.StartID = []byte("a guess"), "run-2"
-	for _, forged := range [][]byte{
-		nil, []byte(goodbye), []byte("/FROM:2,\n" + goodbye), sign(otherKey, 1, goodbye),
-		sign(otherRun, 1, goodbye),
-		sign(node.cfg, 3, goodbye), append(sign(node.cfg, 1, ""), goodbye...),
-	} {
-		assert.ErrorContains(t, node.receiveDatagram(forged), "not signed", "%q", forged)
-	}
-	for body, want := range map[string]string{
-		"/AT:\n/NEWS:[0,[5000,0,0,0]]\n":     "IDs must be 1 to",
-		"/AT:\n/NEWS:[0,[2,4,0,0]]\n":        "/NEWS takes",
-		"/AT:3=192.0.2.1:53\n/NEWS:[0]\n":    "is not a loopback address",
-		"/AT:5000=127.0.0.1:1\n/NEWS:[0]\n":  "expected ID=HOST:PORT",
-		"/AT:\n/RELAY:1|[\"text_7\", [2]]\n": "must be sent over a link",
-	} {
-		if node.cfg.Open && strings.Contains(want, "loopback") {
-			continue // an open node may have peers on other machines
+	onRealSockets(t, func(t *testing.T) {
+		refusedDials := func(c *Config) { c.Dial = new(memnet.Network).Dial } // node 2 does not run
+		nw := launch(t, map[int][]int{1: {2}}, asMember(t, "swim", "1h"), withStrayUDP(t), refusedDials)
+		nw.believes(1, 2, "alive")
+		node := nw.nodes[1].node
+		sign := func(c Config, to gossip.NodeID, body string) []byte {
+			return append(c.header(2, to, time.Duration(time.Now().Add(time.Second).UnixNano()), []byte(body)),
+				body...)
 		}
-		assert.ErrorContains(t, node.receiveDatagram(sign(node.cfg, 1, body)), want)
-	}
-	replayed := append(node.cfg.header(2, 1, time.Second, []byte(goodbye)), goodbye...)
-	assert.NoError(t, node.receiveDatagram(replayed))
-	nw.believes(1, 2, "alive")
+		const goodbye = "/AT:\n/NEWS:[0,[2,3,0,0]]\n"
+		otherKey, otherRun := node.cfg, node.cfg
+		otherKey.Key, otherRun.StartID = []byte("a guess"), "run-2"
+		for _, forged := range [][]byte{
+			nil, []byte(goodbye), []byte("/FROM:2,\n" + goodbye), sign(otherKey, 1, goodbye),
+			sign(otherRun, 1, goodbye),
+			sign(node.cfg, 3, goodbye), append(sign(node.cfg, 1, ""), goodbye...),
+		} {
+			assert.ErrorContains(t, node.receiveDatagram(forged), "not signed", "%q", forged)
+		}
+		for body, want := range map[string]string{
+			"/AT:\n/NEWS:[0,[5000,0,0,0]]\n":     "IDs must be 1 to",
+			"/AT:\n/NEWS:[0,[2,4,0,0]]\n":        "/NEWS takes",
+			"/AT:3=192.0.2.1:53\n/NEWS:[0]\n":    "is not a loopback address",
+			"/AT:5000=127.0.0.1:1\n/NEWS:[0]\n":  "expected ID=HOST:PORT",
+			"/AT:\n/RELAY:1|[\"text_7\", [2]]\n": "must be sent over a link",
+		} {
+			if node.cfg.Open && strings.Contains(want, "loopback") {
+				continue // an open node may have peers on other machines
+			}
+			assert.ErrorContains(t, node.receiveDatagram(sign(node.cfg, 1, body)), want)
+		}
+		replayed := append(node.cfg.header(2, 1, time.Second, []byte(goodbye)), goodbye...)
+		assert.NoError(t, node.receiveDatagram(replayed))
+		nw.believes(1, 2, "alive")
 
-	conn := must(net.Dial("udp", node.cfg.Datagrams.LocalAddr().String()))(t)
-	defer conn.Close()
-	must(conn.Write(sign(node.cfg, 1, goodbye)))(t)
-	nw.believes(1, 2, "left")
+		conn := must(net.Dial("udp", node.cfg.Datagrams.LocalAddr().String()))(t)
+		defer conn.Close()
+		must(conn.Write(sign(node.cfg, 1, goodbye)))(t)
+		nw.believes(1, 2, "left")
+	})
 }
 
 // driverAmong returns the driver of a node with contacts, whose links never come up.

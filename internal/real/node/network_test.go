@@ -28,6 +28,15 @@ func testConfig() Config {
 	return cfg
 }
 
+// nodeConfig returns the configuration of a node without peers on the transport of a test.
+func nodeConfig(t *testing.T, id int, l net.Listener) Config {
+	cfg := testConfig()
+	cfg.ID, cfg.Listener, cfg.Addr = id, l, l.Addr().String()
+	cfg.Network, cfg.StartID, cfg.Log = "test", "run-1", slog.New(slog.DiscardHandler)
+	transportOf(t).configure(&cfg)
+	return cfg
+}
+
 // network is a network of nodes in this process.
 type network struct {
 	t     *testing.T
@@ -65,15 +74,11 @@ func launch(t *testing.T, peers map[int][]int, change ...func(*Config)) *network
 	nw := &network{t: t, nodes: map[int]*running{}, peers: peers}
 	listeners := map[int]net.Listener{}
 	for id := range peers {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		listeners[id] = l
+		listeners[id] = listen(t)
 	}
 	t.Cleanup(nw.stop)
 	for id, list := range peers {
-		cfg := testConfig()
-		cfg.ID, cfg.Listener, cfg.Addr = id, listeners[id], listeners[id].Addr().String()
-		cfg.Network, cfg.StartID, cfg.Log = "test", "run-1", slog.New(slog.DiscardHandler)
+		cfg := nodeConfig(t, id, listeners[id])
 		for _, p := range list {
 			addr := "127.0.0.1:1"
 			if l := listeners[p]; l != nil {
@@ -100,6 +105,14 @@ func (nw *network) run(cfg Config) *running {
 	return r
 }
 
+// nextConfig returns the configuration for another process of a node. The caller must replace the listener.
+func (r *running) nextConfig() Config {
+	time.Sleep(time.Millisecond) // processes are told apart by their start times, also in virtual time
+	cfg := r.node.cfg
+	cfg.Seed++
+	return cfg
+}
+
 // stop stops all nodes. None hands on its messages, because the whole network ends.
 func (nw *network) stop() {
 	var draining sync.WaitGroup
@@ -116,7 +129,9 @@ func (nw *network) stop() {
 
 func (nw *network) client(id int) *client.Client {
 	nw.t.Helper()
-	c, err := client.Dial(ctx(nw.t), nw.nodes[id].addr)
+	conn, err := transportOf(nw.t).Dial(ctx(nw.t), nw.nodes[id].addr)
+	require.NoError(nw.t, err)
+	c, err := client.Open(ctx(nw.t), conn)
 	require.NoError(nw.t, err)
 	nw.t.Cleanup(func() { _ = c.Close() })
 	return c
@@ -175,6 +190,14 @@ func (nw *network) ids() []int {
 	}
 	slices.Sort(ids)
 	return ids
+}
+
+// withLatency gives all links a latency of 1 ms. The time in a message ID is rounded up by about a microsecond, so in
+// virtual time a message would otherwise arrive before its own time.
+func withLatency(c *Config) {
+	for i := range c.Peers {
+		c.Peers[i].Latency = "1ms"
+	}
 }
 
 // ringOf returns a ring of n nodes. The peers of each are the next two and the last two.

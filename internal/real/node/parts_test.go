@@ -256,20 +256,26 @@ func TestPartsPassAllKindsOfLinks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p, _ := partProtocol(t, partRelay{needed: c.needed})
-			nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2}}, c.change, func(c *Config) { c.Protocol = p })
-			text := strings.Repeat("é\r\n\\|]\x00", gossip.DefaultTextLimit/8)
-			nw.nodes[1].node.do(func(d *driver) {
-				_, err := d.publish(wire.PostRequest{Text: text, Relays: 1})
-				assert.NoError(t, err)
-			})
+			within := inVirtualTime
+			if name == "TLS" {
+				within = onRealSockets
+			}
+			within(t, func(t *testing.T) {
+				p, _ := partProtocol(t, partRelay{needed: c.needed})
+				nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2}}, c.change, func(c *Config) { c.Protocol = p })
+				text := strings.Repeat("é\r\n\\|]\x00", gossip.DefaultTextLimit/8)
+				nw.nodes[1].node.do(func(d *driver) {
+					_, err := d.publish(wire.PostRequest{Text: text, Relays: 1})
+					assert.NoError(t, err)
+				})
 
-			last := nw.nodes[3].node
-			require.True(t, last.await(ctx(t), func(d *driver) bool { return d.core.Store().End() == 1 }))
-			last.do(func(d *driver) { assert.True(t, text == d.core.Store().At(0).Message.Text) })
-			nw.nodes[2].node.do(func(d *driver) {
-				assert.EqualValues(t, c.needed, d.traffic.RelaysSent)
-				assert.InDelta(t, 1, d.traffic.CopiesSent(), 1e-9)
+				last := nw.nodes[3].node
+				require.True(t, last.await(ctx(t), func(d *driver) bool { return d.core.Store().End() == 1 }))
+				last.do(func(d *driver) { assert.True(t, text == d.core.Store().At(0).Message.Text) })
+				nw.nodes[2].node.do(func(d *driver) {
+					assert.EqualValues(t, c.needed, d.traffic.RelaysSent)
+					assert.InDelta(t, 1, d.traffic.CopiesSent(), 1e-9)
+				})
 			})
 		})
 	}

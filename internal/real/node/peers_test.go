@@ -2,7 +2,6 @@ package node
 
 import (
 	"bufio"
-	"net"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -22,47 +21,50 @@ func publishUnconfirmed(t *testing.T, n *Node) {
 
 func TestOnlyTwoEmptyNodesSkipReconciliation(t *testing.T) {
 	t.Parallel()
-	n := launch(t, map[int][]int{9: {1}}).nodes[9]
-	require.True(t, n.node.await(ctx(t), func(d *driver) bool { return d.started }))
-	open := func(isEmpty bool) (p *played, reply string) {
-		conn := connect(t, n.addr)
-		t.Cleanup(func() { _ = conn.Close() })
-		p = &played{TCPConn: conn, t: t, in: bufio.NewReader(conn)}
-		p.say(string(wire.AppendRequest(nil, wire.VerbOpen,
-			wire.OpenRequest{Peer: 1, Network: "test", StartID: "run-1", Empty: isEmpty})))
-		return p, p.line()
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		n := launch(t, map[int][]int{9: {1}}).nodes[9]
+		require.True(t, n.node.await(ctx(t), func(d *driver) bool { return d.started }))
+		open := func(isEmpty bool) (p *played, reply string) {
+			conn := connect(t, n.addr)
+			t.Cleanup(func() { _ = conn.Close() })
+			p = &played{Conn: conn, t: t, in: bufio.NewReader(conn)}
+			p.say(string(wire.AppendRequest(nil, wire.VerbOpen,
+				wire.OpenRequest{Peer: 1, Network: "test", StartID: "run-1", Empty: isEmpty})))
+			return p, p.line()
+		}
 
-	peer, reply := open(false)
-	assert.NotContains(t, reply, "empty")
-	assert.Contains(t, peer.line(), "/SYNC:", "the peer may have messages")
+		peer, reply := open(false)
+		assert.NotContains(t, reply, "empty")
+		assert.Contains(t, peer.line(), "/SYNC:", "the peer may have messages")
 
-	peer, reply = open(true)
-	assert.Contains(t, reply, `"empty":true`)
-	publishUnconfirmed(t, n.node)
-	assert.Contains(t, peer.line(), "/RELAY:", "no reconciliation comes before it")
+		peer, reply = open(true)
+		assert.Contains(t, reply, `"empty":true`)
+		publishUnconfirmed(t, n.node)
+		assert.Contains(t, peer.line(), "/RELAY:", "no reconciliation comes before it")
 
-	peer, reply = open(true)
-	assert.NotContains(t, reply, "empty")
-	assert.Contains(t, peer.line(), "/SYNC:", "the node has a message")
+		peer, reply = open(true)
+		assert.NotContains(t, reply, "empty")
+		assert.Contains(t, peer.line(), "/SYNC:", "the node has a message")
+	})
 }
 
 // The message is not relayed, because the link is still down, and the peer sees no reason to ask for it.
 func TestAMessageDuringTheHandshakeOfEmptyNodesIsAnnounced(t *testing.T) {
 	t.Parallel()
-	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
-	require.NoError(t, err)
-	defer listener.Close()
-	nw := launch(t, map[int][]int{1: {2}}, func(c *Config) {
-		c.Peers[0].Addr, c.RequestTimeout = listener.Addr().String(), testTimeout
-	})
-	conn, err := listener.AcceptTCP()
-	require.NoError(t, err)
-	defer conn.Close()
-	peer := &played{TCPConn: conn, t: t, in: bufio.NewReader(conn)}
-	require.Contains(t, peer.line(), `"empty":true`)
+	inVirtualTime(t, func(t *testing.T) {
+		listener := listen(t)
+		defer listener.Close()
+		nw := launch(t, map[int][]int{1: {2}}, func(c *Config) {
+			c.Peers[0].Addr, c.RequestTimeout = listener.Addr().String(), testTimeout
+		})
+		conn, err := listener.Accept()
+		require.NoError(t, err)
+		defer conn.Close()
+		peer := &played{Conn: conn, t: t, in: bufio.NewReader(conn)}
+		require.Contains(t, peer.line(), `"empty":true`)
 
-	publishUnconfirmed(t, nw.nodes[1].node)
-	peer.say(`{"node":2,"empty":true}` + "\n")
-	assert.Equal(t, "/POKE:dropped\n", peer.line())
+		publishUnconfirmed(t, nw.nodes[1].node)
+		peer.say(`{"node":2,"empty":true}` + "\n")
+		assert.Equal(t, "/POKE:dropped\n", peer.line())
+	})
 }

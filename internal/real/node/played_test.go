@@ -2,6 +2,7 @@ package node
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"net"
 	"sync"
@@ -15,7 +16,7 @@ import (
 
 // played is a peer of a node whose part the test plays.
 type played struct {
-	*net.TCPConn
+	net.Conn
 	t  *testing.T
 	in *bufio.Reader
 }
@@ -24,8 +25,7 @@ type played struct {
 func (nw *network) play(peer, node int) *played {
 	nw.t.Helper()
 	conn := connect(nw.t, nw.nodes[node].addr)
-	require.NoError(nw.t, conn.SetReadBuffer(64<<10)) // so that little fits into the socket
-	p := &played{TCPConn: conn, t: nw.t, in: bufio.NewReader(conn)}
+	p := &played{Conn: conn, t: nw.t, in: bufio.NewReader(conn)}
 	open := wire.OpenRequest{Peer: peer, Network: "test", StartID: "run-1"}
 	p.say(string(wire.AppendRequest(nil, wire.VerbOpen, open)))
 	require.Contains(nw.t, p.line(), `"node":`)
@@ -34,7 +34,7 @@ func (nw *network) play(peer, node int) *played {
 
 func (p *played) say(line string) {
 	p.t.Helper()
-	_, err := io.WriteString(p.TCPConn, line)
+	_, err := io.WriteString(p.Conn, line)
 	require.NoError(p.t, err)
 }
 
@@ -59,11 +59,11 @@ type gate struct {
 
 func newGate(t *testing.T, to string) *gate {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
+	l := listen(t)
 	g := &gate{Listener: l, to: to}
 	g.open = sync.NewCond(&g.mu)
-	g.tasks.Go(g.serve)
+	tr := transportOf(t)
+	g.tasks.Go(func() { g.serve(t.Context(), tr) })
 	t.Cleanup(func() {
 		_ = l.Close()
 		g.set(func() { g.ended = true })
@@ -81,13 +81,13 @@ func (g *gate) set(change func()) {
 
 func (g *gate) hold(held bool) { g.set(func() { g.held = held }) }
 
-func (g *gate) serve() {
+func (g *gate) serve(ctx context.Context, tr transport) {
 	for {
 		near, err := g.Accept()
 		if err != nil {
 			return
 		}
-		far, err := net.Dial("tcp", g.to)
+		far, err := tr.Dial(ctx, g.to)
 		if err != nil {
 			_ = near.Close()
 			continue

@@ -98,27 +98,29 @@ func TestAnUrgentLineDoesNotPassOneThatIsOnItsWay(t *testing.T) {
 
 func TestAnUrgentMessageIsConfirmedAheadOfOthers(t *testing.T) {
 	t.Parallel()
-	nw := launch(t, map[int][]int{9: {1}}, patient)
-	peer := nw.play(1, 9)
-	nw.linked()
-	post := func(isUrgent bool) <-chan int {
-		holders, c := make(chan int, 1), nw.client(9)
-		go func() {
-			reply, _ := c.Post(t.Context(), wire.PostRequest{Text: "x", Relays: 1, IsUrgent: isUrgent})
-			holders <- reply.Holders
-		}()
-		return holders
-	}
-	ordinary := post(false)
-	for peer.line() != keptRequest+"\n" {
-	}
-	urgent := post(true)
-	for peer.line() != urgentKeptRequest+"\n" {
-	}
-	peer.say(urgentKeptAll + "\n")
-	assert.Equal(t, 2, <-urgent)
-	peer.say(keptNotAll + "\n")
-	assert.Equal(t, 1, <-ordinary)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := launch(t, map[int][]int{9: {1}}, patient)
+		peer := nw.play(1, 9)
+		nw.linked()
+		post := func(isUrgent bool) <-chan int {
+			holders, c := make(chan int, 1), nw.client(9)
+			go func() {
+				reply, _ := c.Post(t.Context(), wire.PostRequest{Text: "x", Relays: 1, IsUrgent: isUrgent})
+				holders <- reply.Holders
+			}()
+			return holders
+		}
+		ordinary := post(false)
+		for peer.line() != keptRequest+"\n" {
+		}
+		urgent := post(true)
+		for peer.line() != urgentKeptRequest+"\n" {
+		}
+		peer.say(urgentKeptAll + "\n")
+		assert.Equal(t, 2, <-urgent)
+		peer.say(keptNotAll + "\n")
+		assert.Equal(t, 1, <-ordinary)
+	})
 }
 
 func TestAPeerWithoutPrioritiesGetsOrdinaryMessages(t *testing.T) {

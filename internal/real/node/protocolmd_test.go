@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -48,6 +49,9 @@ func examples(t *testing.T) []example {
 	return all
 }
 
+// endOfID matches the time with which a message ID ends.
+var endOfID = regexp.MustCompile(`_\d{18,19}$`)
+
 // shape returns the names and types in a JSON value. It describes a list by its first element.
 func shape(v any) string {
 	switch v := v.(type) {
@@ -55,7 +59,7 @@ func shape(v any) string {
 		var fields []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {
 			field := name
-			if strings.Contains(name, "_17") {
+			if endOfID.MatchString(name) {
 				field = "an id"
 			}
 			fields = append(fields, field+" "+shape(v[name]))
@@ -90,37 +94,39 @@ func TestTheExamplesInTheProtocol(t *testing.T) {
 		}
 		tried[verb] = true
 		t.Run(e.request, func(t *testing.T) {
-			nw := launch(t, map[int][]int{4: {9, 12}, 9: {4}}, func(c *Config) {
-				c.Protocol, c.StartID, c.StopTimeout = protocolOf("rumor", nil), "5e0c", 20*time.Millisecond
-				c.Founder = true
-				if verb == "/STATUS" { // the example has the field "spreading", so the node must not lose interest
-					c.Protocol = protocolOf("rumor", map[string]string{"stop": "never"})
-				}
-				if verb == "/LOCATE" || verb == "/RING" || verb == "/EVICT" {
-					asMember(t, "phi", "1h")(c)
+			inVirtualTime(t, func(t *testing.T) {
+				nw := launch(t, map[int][]int{4: {9, 12}, 9: {4}}, func(c *Config) {
+					c.Protocol, c.StartID, c.StopTimeout = protocolOf("rumor", nil), "5e0c", 20*time.Millisecond
+					c.Founder = true
+					if verb == "/STATUS" { // the example has the field "spreading", so the node must not lose interest
+						c.Protocol = protocolOf("rumor", map[string]string{"stop": "never"})
+					}
+					if verb == "/LOCATE" || verb == "/RING" || verb == "/EVICT" {
+						asMember(t, "phi", "1h")(c)
+					}
+				})
+				_, err := nw.client(9).Publish(ctx(t), "Hello World", 1)
+				require.NoError(t, err)
+				nw.holds(1)
+				conn := connect(t, nw.nodes[4].addr)
+				_, err = io.WriteString(conn, "/OPEN:{}\n"+e.request+"\n")
+				require.NoError(t, err)
+				in := bufio.NewReader(conn)
+				_, err = in.ReadString('\n')
+				require.NoError(t, err)
+				for i, want := range e.answers {
+					if verb == "/WATCH" && i == 1 {
+						_, err := nw.client(9).Publish(ctx(t), "again", 1)
+						require.NoError(t, err)
+					}
+					if verb == "/WATCH" && i == 2 {
+						nw.nodes[9].stop()
+					}
+					have, err := in.ReadString('\n')
+					require.NoError(t, err)
+					require.Equal(t, shapeOf(t, want), shapeOf(t, have), "%s", have)
 				}
 			})
-			_, err := nw.client(9).Publish(ctx(t), "Hello World", 1)
-			require.NoError(t, err)
-			nw.holds(1)
-			conn := connect(t, nw.nodes[4].addr)
-			_, err = io.WriteString(conn, "/OPEN:{}\n"+e.request+"\n")
-			require.NoError(t, err)
-			in := bufio.NewReader(conn)
-			_, err = in.ReadString('\n')
-			require.NoError(t, err)
-			for i, want := range e.answers {
-				if verb == "/WATCH" && i == 1 {
-					_, err := nw.client(9).Publish(ctx(t), "again", 1)
-					require.NoError(t, err)
-				}
-				if verb == "/WATCH" && i == 2 {
-					nw.nodes[9].stop()
-				}
-				have, err := in.ReadString('\n')
-				require.NoError(t, err)
-				require.Equal(t, shapeOf(t, want), shapeOf(t, have), "%s", have)
-			}
 		})
 	}
 	for _, h := range verbs {

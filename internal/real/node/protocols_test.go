@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 	"time"
@@ -32,9 +31,11 @@ func each(t *testing.T, run func(t *testing.T, row gossip.ProtocolInfo, use func
 			continue
 		}
 		t.Run(row.Name, func(t *testing.T) {
-			run(t, row, func(c *Config) {
-				params := map[string]map[string]string{"rumor": {"stop": "never"}, "serf": {"event_sync": "1s"}}
-				c.Protocol = protocolOf(row.Name, params[row.Name])
+			inVirtualTime(t, func(t *testing.T) {
+				run(t, row, func(c *Config) {
+					params := map[string]map[string]string{"rumor": {"stop": "never"}, "serf": {"event_sync": "1s"}}
+					c.Protocol = protocolOf(row.Name, params[row.Name])
+				})
 			})
 		})
 	}
@@ -144,11 +145,8 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		old.end(t)
 		delete(nw.nodes, 1)
 		before := nw.repairs()
-		cfg := old.node.cfg
-		cfg.Seed++
-		var err error
-		cfg.Listener, err = net.Listen("tcp", "127.0.0.1:0") // node 1 dials the others, so any port will do
-		require.NoError(t, err)
+		cfg := old.nextConfig()
+		cfg.Listener = listen(t) // node 1 dials the others, so any port will do
 		cfg.Addr = cfg.Listener.Addr().String()
 		fresh := nw.run(cfg)
 		a, err := nw.client(1).Await(ctx(t), wire.AwaitRequest{
@@ -156,7 +154,8 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		})
 		require.NoError(t, err)
 		assert.True(t, a.Held, "%d of %d messages", a.Messages, messages)
-		if row.Name == "flood" || row.Name == "dedup" { // otherwise the cycles of its peers bring some messages a second time
+		if row.Name == "flood" || row.Name == "dedup" {
+			// With other protocols, the cycles of its peers bring some messages a second time.
 			repairs := nw.repairs() - before
 			assert.GreaterOrEqual(t, repairs, int64(messages))
 			assert.Less(t, repairs, int64(2*messages), "few messages come twice")

@@ -31,10 +31,11 @@ func TestHeldPacketsArriveNoLaterThanANewOne(t *testing.T) {
 		before, after wire.Conditions
 		oldAt, newAt  time.Duration // the conditions change at 1s, and the new packet is sent then
 	}{
-		"a lag ends":           {lagOf(time.Hour), wire.Conditions{}, time.Second, time.Second},
-		"a shorter lag stays":  {lagOf(time.Hour), lagOf(5 * ms), 1005 * ms, 1005 * ms},
-		"a latency ends":       {wire.Conditions{Latency: "1m..2m"}, wire.Conditions{}, time.Second, time.Second},
-		"a latency is lowered": {wire.Conditions{Latency: "1m"}, wire.Conditions{Latency: "20ms"}, 1020 * ms, 1020 * ms},
+		"a lag ends":          {lagOf(time.Hour), wire.Conditions{}, time.Second, time.Second},
+		"a shorter lag stays": {lagOf(time.Hour), lagOf(5 * ms), 1005 * ms, 1005 * ms},
+		"a latency ends":      {wire.Conditions{Latency: "1m..2m"}, wire.Conditions{}, time.Second, time.Second},
+		"a latency is lowered": {wire.Conditions{Latency: "1m"}, wire.Conditions{Latency: "20ms"},
+			1020 * ms, 1020 * ms},
 		"the old one is nearer": {wire.Conditions{Latency: "1100ms"}, wire.Conditions{Latency: "500ms"},
 			1100 * ms, 1500 * ms},
 		"a latency is raised": {wire.Conditions{Latency: "2s"}, wire.Conditions{Latency: "3s"}, 2000 * ms, 4000 * ms},

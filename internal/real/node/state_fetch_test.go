@@ -53,55 +53,65 @@ func (nw *network) heal(low, high int) {
 
 func TestANodeThatReachesNoPeerSaysThatItIsIncomplete(t *testing.T) {
 	t.Parallel()
-	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, separate(1, 2),
-		func(c *Config) { c.Founder = c.ID == 1 })
-	assert.False(t, nw.isIncomplete(1), "it has been up since the start")
-	nw.write(1, "set color green")
-	assert.Equal(t, `{"node":2,"incomplete":true,"values":[]}`+"\n", talk(t, nw.nodes[2].addr, "/READ:{}\n"))
-	reply, err := nw.client(2).Write(ctx(t), []crdt.Write{{Op: crdt.Set, Key: "k"}})
-	require.NoError(t, err)
-	assert.True(t, reply.Incomplete)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, separate(1, 2),
+			func(c *Config) { c.Founder = c.ID == 1 })
+		assert.False(t, nw.isIncomplete(1), "it has been up since the start")
+		nw.write(1, "set color green")
+		assert.Equal(t, `{"node":2,"incomplete":true,"values":[]}`+"\n", talk(t, nw.nodes[2].addr, "/READ:{}\n"))
+		reply, err := nw.client(2).Write(ctx(t), []crdt.Write{{Op: crdt.Set, Key: "k"}})
+		require.NoError(t, err)
+		assert.True(t, reply.Incomplete)
 
-	nw.heal(1, 2)
-	nw.becomesComplete(2)
-	nw.setConditions(2, 1, wire.Conditions{Separated: true})
-	assert.False(t, nw.isIncomplete(2), "it stays complete")
-	assert.Equal(t, "color=green k=", nw.keys(2))
+		nw.heal(1, 2)
+		nw.becomesComplete(2)
+		nw.setConditions(2, 1, wire.Conditions{Separated: true})
+		assert.False(t, nw.isIncomplete(2), "it stays complete")
+		assert.Equal(t, "color=green k=", nw.keys(2))
+	})
 }
 
 func TestIncompleteNodesBehindAPartitionDoNotCompleteEachOther(t *testing.T) {
 	t.Parallel()
-	nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2}}, patient, separate(1, 2))
-	for _, node := range []int{3, 2, 3, 1} {
-		assert.True(t, nw.isIncomplete(node), "node %d", node)
-	}
-	nw.heal(1, 2) // no node is complete, and there is nobody else to ask
-	nw.becomesComplete(3, 2, 1)
+	inVirtualTime(t, func(t *testing.T) {
+		nw := start(t, map[int][]int{1: {2}, 2: {1, 3}, 3: {2}}, patient, separate(1, 2))
+		for _, node := range []int{3, 2, 3, 1} {
+			assert.True(t, nw.isIncomplete(node), "node %d", node)
+		}
+		nw.heal(1, 2) // no node is complete, and there is nobody else to ask
+		nw.becomesComplete(3, 2, 1)
+	})
 }
 
 func TestMembersThatAreRunByHandBecomeComplete(t *testing.T) {
 	t.Parallel()
-	start(t, chain(), asMember(t, "swim", "1s")).becomesComplete(4, 1)
+	inVirtualTime(t, func(t *testing.T) {
+		start(t, chain(), asMember(t, "swim", "1s")).becomesComplete(4, 1)
+	})
 }
 
 func TestANodeWithoutPeersIsComplete(t *testing.T) {
 	t.Parallel()
-	assert.False(t, start(t, map[int][]int{1: {}}).isIncomplete(1))
+	inVirtualTime(t, func(t *testing.T) {
+		assert.False(t, start(t, map[int][]int{1: {}}).isIncomplete(1))
+	})
 }
 
 func TestAFounderWithADamagedJournalIsIncomplete(t *testing.T) {
 	t.Parallel()
-	dir := t.TempDir()
-	nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, asFounder, separate(1, 2),
-		func(c *Config) { c.DurableDir, c.StopTimeout = dir, time.Millisecond })
-	nw.write(1, "set color green")
-	nw.restart(1, func(*Config) {})
-	assert.False(t, nw.isIncomplete(1))
-	nw.restart(1, func(*Config) {
-		content, err := os.ReadFile(journal.Path(dir, 1))
-		require.NoError(t, err)
-		content[len(content)-10] ^= 1
-		require.NoError(t, os.WriteFile(journal.Path(dir, 1), content, 0o600))
+	inVirtualTime(t, func(t *testing.T) {
+		dir := t.TempDir()
+		nw := start(t, map[int][]int{1: {2}, 2: {1}}, patient, asFounder, separate(1, 2),
+			func(c *Config) { c.DurableDir, c.StopTimeout = dir, time.Millisecond })
+		nw.write(1, "set color green")
+		nw.restart(1, func(*Config) {})
+		assert.False(t, nw.isIncomplete(1))
+		nw.restart(1, func(*Config) {
+			content, err := os.ReadFile(journal.Path(dir, 1))
+			require.NoError(t, err)
+			content[len(content)-10] ^= 1
+			require.NoError(t, os.WriteFile(journal.Path(dir, 1), content, 0o600))
+		})
+		assert.True(t, nw.isIncomplete(1))
 	})
-	assert.True(t, nw.isIncomplete(1))
 }
