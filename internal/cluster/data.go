@@ -11,7 +11,10 @@ import (
 // addDataArgs adds the arguments that tell the nodes how to divide the rows of the training data. Each node gets the
 // same share as in a simulation with the same seed. The node's position in the graph, not its ID, selects the share.
 func addDataArgs(rec *record.Network, o StartOptions) {
-	rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.DataFlag, fmt.Sprintf("--data-seed=%d", o.DataSeed))
+	rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.DataFlag)
+	if o.Seed != nil {
+		rec.NodeArgs = append(rec.NodeArgs, fmt.Sprintf("--data-seed=%d", *o.Seed))
+	}
 
 	ownArgs := make(map[int][]string) // a copy, because rec.OwnArgs is the caller's map
 	maps.Copy(ownArgs, rec.OwnArgs)

@@ -73,6 +73,7 @@ func TestRestartNode(t *testing.T) {
 			assert.NotEqual(t, old.PID, now.PID)
 			assert.False(t, alive(old))
 			old.PID, old.StartTime = now.PID, now.StartTime
+			old.Starts++
 			assert.Equal(t, old, now, "id, address and group are the same")
 			opened, err := lab.Open(lab.name)
 			require.NoError(t, err)

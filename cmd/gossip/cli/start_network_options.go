@@ -131,13 +131,15 @@ func (o *startNetworkOptions) passSettings() {
 	o.Graph = o.network.graph
 	o.Node = setup.Node
 	o.Links = setup.Links
+	if o.network.hasSeed() {
+		o.Seed = new(o.Spec.Seed)
+	}
 
 	o.Protocol = setup.Protocol.Info().Name
 	o.Membership = setup.Protocol.Membership().Name
 	o.Params = o.network.Params.Values()
 
 	o.Data = setup.Data
-	o.DataSeed = o.Spec.Seed
 	o.OwnArgs = make(map[int][]string) // the arguments that differ between the nodes, by node ID
 	for i, value := range setup.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
 		o.OwnArgs[o.Graph.ID(i)] = []string{record.InputArg(value)}

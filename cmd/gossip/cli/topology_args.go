@@ -51,6 +51,9 @@ func (t *topologyArgs) chooseSeed(kindName string, drawsCities bool) uint64 {
 	return t.Seed.Value
 }
 
+// hasSeed reports whether the user has given a seed, or chooseSeed has drawn one.
+func (t *topologyArgs) hasSeed() bool { return t.Seed.Given || t.seedIsRandom }
+
 // noteSeed prints the seed if we chose it.
 func (t *topologyArgs) noteSeed(c *cli) {
 	if t.seedIsRandom && !c.quiet {

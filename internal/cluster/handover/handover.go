@@ -84,6 +84,9 @@ func (in *Handover) AwaitOthers() error {
 // not go back when the clock of the machine is set back.
 func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + proc.Uptime() }
 
+// Seed returns the seed for the random choices of this process, or 0 if the network has no seed.
+func (in *Handover) Seed() uint64 { return in.info.Seed }
+
 // Log returns the log of the node.
 func (in *Handover) Log() io.Writer {
 	return in.dir().RotatingLog(os.Stderr, in.info.Before.ID)

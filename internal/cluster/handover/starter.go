@@ -78,6 +78,7 @@ type Info struct {
 	Network string
 	Before  record.Node // the record of the node before this start; its PID is 0 at the first start
 	BootNS  int64       // see record.Network
+	Seed    uint64      // see Handover.Seed
 
 	EndWithParent bool // the node ends when its starter does
 	Founder       bool // see Handover.IsFounder

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
@@ -69,6 +70,7 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 	}
 	node.PID = child.PID
 	node.StartTime = child.StartTime
+	node.Starts++
 	l.children = append(l.children, child)
 	return nil
 }
@@ -83,6 +85,7 @@ func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounde
 		Network:       l.next.Network,
 		Before:        node,
 		BootNS:        l.next.BootNS,
+		Seed:          processSeed(l.next, node),
 		EndWithParent: l.host.Lifeline != nil,
 		Founder:       isFounder,
 		HiddenNodes:   l.hasHiddenNodes,
@@ -92,6 +95,18 @@ func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounde
 	}
 	info.Dir.Path = l.host.Dir.Root
 	return info
+}
+
+// processSeed returns the seed for the next process of a node, which the process combines with its ID. Each restart
+// gets another seed, so that a node does not repeat its choices and losses. If the network has no seed, the result is
+// 0, and the process draws its own.
+func processSeed(rec *record.Network, node record.Node) uint64 {
+	if rec.Seed == nil {
+		return 0
+	}
+
+	seed := rand.NewPCG(*rec.Seed, uint64(node.Starts)).Uint64()
+	return max(seed, 1)
 }
 
 func startProcess(commandLine []string, info handover.Info, files handover.Files) (*proc.Handle, error) {

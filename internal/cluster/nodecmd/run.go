@@ -168,6 +168,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			return err
 		}
 	}
+	o.Seed = in.Seed()
 	o.NotBefore = in.Now()
 	o.Founder = in.IsFounder()
 	o.HiddenNodes = in.HasHiddenNodes()

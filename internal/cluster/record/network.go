@@ -56,6 +56,10 @@ type Network struct {
 	// Params has the parameters of the protocol and the membership, as the user gave them.
 	Params map[string]string `json:"params,omitempty"`
 
+	// Seed is the seed from which the nodes derive their random numbers. It is nil if the network was started without
+	// one. Unlike Topology.Seed, it stays the same when the network is restructured.
+	Seed *uint64 `json:"seed,omitempty"`
+
 	NextID     int  `json:"next_id"`     // the ID of the next new node; IDs are never used twice
 	MaxNodes   int  `json:"max_nodes"`   // the largest ID that a node can get; fixed at the start
 	StartNodes int  `json:"start_nodes"` // the number of nodes at the start
@@ -109,6 +113,8 @@ type Node struct {
 	Addr      string `json:"addr"` // host:port
 	PID       int    `json:"pid"`
 	StartTime uint64 `json:"start_time"` // the start time of the process, see proc.StartTime; 0 where unknown
+
+	Starts int `json:"starts,omitempty"` // the number of processes that the node has had
 
 	Group  int    `json:"group"`            // the node's group, such as its zone, counted from 0; or NoGroup
 	Peers  string `json:"peers"`            // see Network.Peers
@@ -222,12 +228,13 @@ func IDsOf(nodes []Node) []int {
 	return ids
 }
 
-// SetProcesses copies the process IDs and start times of some nodes into the record.
+// SetProcesses copies the process IDs, start times and counts of starts of some nodes into the record.
 func (r *Network) SetProcesses(nodes []Node) {
 	for _, node := range nodes {
 		if at, found := r.Position(node.ID); found {
 			r.Nodes[at].PID = node.PID
 			r.Nodes[at].StartTime = node.StartTime
+			r.Nodes[at].Starts = node.Starts
 		}
 	}
 }

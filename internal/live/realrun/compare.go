@@ -82,13 +82,13 @@ func (c *Comparison) realSide() (*processes, error) {
 		isPatient:    c.Patient,
 		options:      c.Options,
 	}
+	p.Seed = c.Topology.Seed
 	p.Zones = topology.ZonesOf(c.Topology, c.Graph)
 	p.Signed = c.Node.Signed
 	p.Compress = c.Node.Compress
 
 	if c.Protocol.Info().Learns() {
 		p.Data = c.Data
-		p.Seed = c.Topology.Seed
 		p.Until = comparedCycles * sim.RoundLength(c.Protocol)
 	}
 	if !c.Protocol.Info().Aggregates() {
@@ -121,7 +121,6 @@ func (c *Comparison) chooseLatency(roundTrips []time.Duration) (measured time.Du
 // drawWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
 func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 	c.Load.From = "all"
-	cfg.Seed = c.Topology.Seed
 	if err := c.SetWorkload(cfg); err != nil {
 		return err
 	}

@@ -133,7 +133,7 @@ func (p *processes) startOptions() cluster.StartOptions {
 		Membership:    p.Protocol.Membership().Name,
 		Topics:        p.subscriptions(),
 		Data:          p.Dataset(),
-		DataSeed:      p.Seed,
+		Seed:          new(p.Seed),
 		// Spare copies are turned off. After a fault, a spare could spread a message that the protocol has not sent.
 		Node: settings.Node{Signed: p.Signed, Compress: p.Compress, NoSpares: true},
 	}

@@ -174,7 +174,15 @@ func (s *Scenario) runRows() []settings.Row {
 		Everyday: withTopology,
 		In: []settings.Override{
 			{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
-			{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
+			{
+				For:  settings.StartNetwork | settings.Compare,
+				Help: "random seed for the topology, and for the nodes' choices, losses and delays (default: random)",
+			},
+			{
+				For: settings.Run,
+				Help: "random seed for the topology, the origins, the faults, and the nodes' choices, losses and " +
+					"delays (default: random)",
+			},
 			{For: settings.Judge, Help: "random seed for the topology, the requests and the faults (default: random)"},
 			{For: settings.Maelstrom, Help: "random seed for generating the topology (default 0)"},
 		},

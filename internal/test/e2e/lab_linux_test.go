@@ -75,7 +75,13 @@ func (l *lab) do(line string) string {
 	return string(out)
 }
 
-func (l *lab) start(args string) string { return l.do("start-network --ports-origin 0 " + args) }
+// start starts a network on free ports. Its seed is 1, unless the arguments have one.
+func (l *lab) start(args string) string {
+	if !strings.Contains(args, "--seed") {
+		args += " --seed 1"
+	}
+	return l.do("start-network --ports-origin 0 " + args)
+}
 
 func (l *lab) network() *cluster.Network {
 	network, err := cluster.StateDir{Path: l.dir}.Open(l.name)

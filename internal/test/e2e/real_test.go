@@ -36,6 +36,7 @@ func startRealWith(t *testing.T, spec topology.Spec, o cluster.StartOptions) *cl
 	require.NoError(t, err)
 	home := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
 	o.Network, o.Graph, o.Spec, o.ReadyTimeout = "test", g, spec, 2*time.Minute
+	o.Seed = new(spec.Seed)
 	o.Open = !testenv.IsLinux // see TestMain
 	network, err := home.Start(testenv.Patience(t), o)
 	require.NoError(t, err)
