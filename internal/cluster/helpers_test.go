@@ -16,12 +16,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/client"
 	"gossip/internal/real/proc"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
@@ -95,6 +95,7 @@ func newLab(t *testing.T) lab {
 func (l lab) options(t *testing.T, n int) StartOptions {
 	t.Helper()
 	return StartOptions{
+		Seed:    new(uint64(1)),
 		Network: l.name, Graph: mustRing(t, n), ReadyTimeout: patience,
 		Spec: topology.Spec{Kind: topology.Circular, N: n, Seed: 7},
 	}
@@ -143,10 +144,15 @@ func eachProcess(visit func(pid int, dir string)) {
 	}
 }
 
-// eventually waits until the condition holds.
+// eventually is testenv.Until for a condition with a description.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	require.NoError(t, wait.Until(within(t, patience), holds), what)
+	testenv.Until(t, func() error {
+		if !holds() {
+			return fmt.Errorf("it is still not true that %s", what)
+		}
+		return nil
+	})
 }
 
 // health maps the nodes of a network to their states.

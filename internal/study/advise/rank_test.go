@@ -51,8 +51,9 @@ func TestRank(t *testing.T) {
 			[]string{"few"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(1, 2))
 			for range 10 { // the order of the candidates does not matter
-				rand.Shuffle(len(tt.all), func(i, j int) { tt.all[i], tt.all[j] = tt.all[j], tt.all[i] })
+				random.Shuffle(len(tt.all), func(i, j int) { tt.all[i], tt.all[j] = tt.all[j], tt.all[i] })
 				best, equal := recommend(tt.all, tt.prefer)
 				if tt.best == "" {
 					assert.Equal(t, -1, best)
