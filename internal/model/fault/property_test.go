@@ -137,7 +137,7 @@ var changeKinds = map[string]struct{ begin, end ChangeKind }{
 	"crash": {Down, Up}, "restart": {Up, 0}, "partition": {Split, SplitEnd}, "cut": {Cut, CutEnd},
 	"slow": {Slow, RuleEnd}, "reset": {Reset, 0}, "pause": {Pause, Resume},
 	"drop": {Drop, ConductEnd}, "corrupt": {Corrupt, ConductEnd}, "lie": {Lie, ConductEnd},
-	"leave": {Down, Up}, "lag": {Lag, RuleEnd},
+	"leave": {Down, Up}, "lag": {Lag, RuleEnd}, "join": {Join, 0},
 }
 
 // checkTimeline walks a timeline as a driver would.

@@ -151,6 +151,8 @@ func TestWhatIsShownIsRead(t *testing.T) {
 			require.True(t, json.Valid(line), "%s", line)
 			again, err := domain.Parse(v.Text)
 			require.NoError(t, err)
+
+			v.Typed = "" // the standard spelling was typed this time
 			require.Equal(t, []Value{v}, again)
 		}
 	})
