@@ -34,8 +34,8 @@ func TestAWatchSaysWhomItWatches(t *testing.T) {
 		s.stderr.String())
 }
 
-// A watch once counted a node as watched before the node had confirmed the subscription, and so missed the events
-// right after its start. A node that refuses the subscription shows the difference without a race.
+// A node counts as watched only when it has confirmed the subscription, or the first events could be missed. A node
+// that refuses the subscription shows the difference without a race.
 func TestAWatchBeginsWhenTheNodesHaveConfirmedIt(t *testing.T) {
 	t.Parallel()
 	_, network := startSilent(t)

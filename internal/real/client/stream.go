@@ -190,21 +190,14 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 	}
 }
 
-// Watch calls event for each event of the node, until ctx or the connection ends. The client cannot be used afterward.
-func (c *Client) Watch(ctx context.Context, query wire.WatchRequest, event func(wire.Event)) error {
-	if err := c.StartWatch(ctx, query); err != nil {
-		return err
-	}
-	return c.ReadEvents(ctx, event)
-}
-
-// StartWatch is the first half of Watch. When it returns, the node queues its events for ReadEvents.
+// StartWatch subscribes to the node's events. When it returns, the node queues them for ReadEvents.
 func (c *Client) StartWatch(ctx context.Context, query wire.WatchRequest) error {
 	var reply wire.WatchReply
 	return c.call(ctx, wire.VerbWatch, query, &reply)
 }
 
-// ReadEvents is the second half of Watch. It calls event for each event since StartWatch.
+// ReadEvents calls event for each event since StartWatch, until ctx or the connection ends. The client cannot be used
+// afterward.
 func (c *Client) ReadEvents(ctx context.Context, event func(wire.Event)) error {
 	release := c.interruptWhenDone(ctx)
 	defer release()

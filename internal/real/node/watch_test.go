@@ -93,8 +93,9 @@ func TestAWatcherIsToldWhatItAskedFor(t *testing.T) {
 		var events []wire.Event
 		ended := make(chan error, 1)
 		c := nw.client(1)
+		require.NoError(t, c.StartWatch(watch, wire.WatchRequest{Links: true}))
 		go func() {
-			ended <- c.Watch(watch, wire.WatchRequest{Links: true}, func(e wire.Event) {
+			ended <- c.ReadEvents(watch, func(e wire.Event) {
 				events = append(events, e)
 				stop()
 			})
@@ -206,7 +207,7 @@ func TestANodeHasABoundedNumberOfWatchers(t *testing.T) {
 			all = append(all, conn)
 		}
 		c := nw.client(1)
-		err := c.Watch(ctx(t), wire.WatchRequest{Links: true}, func(wire.Event) {})
+		err := c.StartWatch(ctx(t), wire.WatchRequest{Links: true})
 		require.ErrorContains(t, err, "has reached the limit of 64 watchers")
 		_, err = c.Status(ctx(t))
 		require.NoError(t, err, "the session of the refused one goes on")
