@@ -17,7 +17,8 @@ type Env interface {
 	ID() NodeID
 	// Now returns the time of the current event, since the Unix epoch.
 	Now() time.Duration
-	// Rand returns the only source of randomness that a protocol may use.
+	// Rand returns the only source of randomness that a protocol may use. Its numbers follow from the seed of the
+	// run or the network, so they are not secret.
 	Rand() *rand.Rand
 
 	// Peers returns the current peers, including those whose links are down. The peers may change between two events.

@@ -92,6 +92,7 @@ func (o *compareOptions) parse(ctx context.Context, args []string) error {
 
 	o.Setup = *o.network.setup
 	o.Graph = o.network.graph
+	o.Unseeded = !o.network.hasSeed()
 	hasTimeout := o.network.IsGiven("timeout")
 	o.Patient = !hasTimeout
 

@@ -26,6 +26,10 @@ type Comparison struct {
 	Patient bool          // Timeout does not count the time in which nodes have messages pending
 	Options NodeOptions
 
+	// Unseeded says that no seed was given or drawn, because the topology needs none. The real nodes then draw their
+	// own seeds, so that repeating the comparison gives another sample.
+	Unseeded bool
+
 	latencyFrom string // says in words where the simulator's latency comes from
 
 	byzantine, subscribers []int // the nodes that drawWorkload has chosen
@@ -79,6 +83,7 @@ func (c *Comparison) realSide() (*processes, error) {
 		spec:         c.Topology,
 		isComparison: true,
 		timeout:      c.Timeout,
+		isUnseeded:   c.Unseeded,
 		isPatient:    c.Patient,
 		options:      c.Options,
 	}

@@ -199,3 +199,23 @@ func TestWideMetricsLoseTheirUnits(t *testing.T) {
 		assert.LessOrEqual(t, len(line), text.Width, line)
 	}
 }
+
+func TestRealNodesGetTheSeedOfTheirRun(t *testing.T) {
+	spec := topology.Spec{Kind: "line", N: 2, Seed: 7}
+	graph, err := topology.Generate(spec)
+	require.NoError(t, err)
+	protocol, err := catalog.NewProtocol("pushsum", nil)
+	require.NoError(t, err)
+
+	run := newProcesses(sim.Config{Graph: graph, Protocol: protocol, Seed: 8}, NodeOptions{})
+	assert.Equal(t, new(uint64(8)), run.startOptions().Seed)
+
+	for isUnseeded, want := range map[bool]*uint64{false: &spec.Seed, true: nil} {
+		c := &Comparison{Graph: graph, Unseeded: isUnseeded}
+		c.Topology = spec
+		c.Protocol = protocol
+		compared, err := c.realSide()
+		require.NoError(t, err)
+		assert.Equal(t, want, compared.startOptions().Seed)
+	}
+}

@@ -53,6 +53,8 @@ type processes struct {
 	// isComparison says that the run belongs to a Comparison. Each message is then published only when the network is
 	// quiet after the previous one. Afterward the run measures round trips, and crashes nodes; see crashToDetect.
 	isComparison bool
+	// isUnseeded says that the nodes draw their own seeds, instead of deriving them from Config.Seed.
+	isUnseeded bool
 	// measuresDetection makes the run measure how the membership detects the crashes in Config.Faults.
 	measuresDetection bool
 
@@ -121,6 +123,11 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 }
 
 func (p *processes) startOptions() cluster.StartOptions {
+	var seed *uint64
+	if !p.isUnseeded {
+		seed = new(p.Seed)
+	}
+
 	return cluster.StartOptions{
 		Network:       "run",
 		Graph:         p.Graph,
@@ -133,7 +140,7 @@ func (p *processes) startOptions() cluster.StartOptions {
 		Membership:    p.Protocol.Membership().Name,
 		Topics:        p.subscriptions(),
 		Data:          p.Dataset(),
-		Seed:          new(p.Seed),
+		Seed:          seed,
 		// Spare copies are turned off. After a fault, a spare could spread a message that the protocol has not sent.
 		Node: settings.Node{Signed: p.Signed, Compress: p.Compress, NoSpares: true},
 	}
