@@ -46,6 +46,7 @@ test-processes:
 test-portable:
 	$(TEST) $(PORTABLE_PACKAGES)
 
+# The end-to-end tests run alone, because they build many programs. The target build fills Go's cache for them.
 .PHONY: test-long
 test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
 	$(TEST) -timeout 30m -run '^TestLong' $(E2E_PACKAGE)

@@ -17,8 +17,8 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-// releaseSettings are those of make build. With them, builds in different directories share Go's build cache.
-var releaseSettings = []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath"}
+// releaseSettings let builds in any directory share Go's build cache with make build, and work without git.
+var releaseSettings = []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath -buildvcs=false"}
 
 // shell runs a command in a directory, as somebody who has no make around it, and returns its output.
 func shell(t *testing.T, dir string, words ...string) string {
@@ -64,7 +64,8 @@ func TestLongInstallation(t *testing.T) {
 
 	sub(t, "go install", func(l *lab) {
 		source, prefix := clone(l), l.TempDir()
-		shell(l.T, source, "env", "GOBIN="+filepath.Join(prefix, "bin"), "go", "install", "./cmd/gossip")
+		shell(l.T, source, "env", "GOBIN="+filepath.Join(prefix, "bin"),
+			"go", "install", "-buildvcs=auto", "./cmd/gossip") // the default, unless GOFLAGS has another
 		require.NoError(l, os.RemoveAll(source))
 		use(l, prefix, "gossip")
 	})
