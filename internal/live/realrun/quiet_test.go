@@ -34,6 +34,7 @@ func startPair(t *testing.T) *processes {
 
 	p := &processes{running: network, nodes: network.Record().Nodes, timeout: time.Minute, Config: sim.Config{
 		Graph: graph, Protocol: protocol, Network: link.Settings{Loss: 0.1}, Messages: []sim.Message{{Origin: 1}}}}
+	p.key = network.Key()
 	p.audience = p.Audience()
 	require.NoError(t, p.connect(ctx))
 	t.Cleanup(p.disconnect)

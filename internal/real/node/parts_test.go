@@ -247,7 +247,7 @@ func TestPartsPassAllKindsOfLinks(t *testing.T) {
 	}{
 		"the largest text in one part": {1, func(*Config) {}},
 		"frames":                       {5, func(c *Config) { c.Compress = true }},
-		"TLS":                          {5, func(c *Config) { c.TLS = key }},
+		"TLS":                          {5, func(c *Config) { c.TLS, c.Open = key, false }},
 		"delays and an upload limit": {5, func(c *Config) {
 			for i := range c.Peers {
 				c.Peers[i].Latency, c.Peers[i].Processing, c.Peers[i].Upload = "1ms", "1ms", 1e9

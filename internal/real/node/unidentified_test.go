@@ -235,6 +235,7 @@ func TestWhatCountsAsRefusedForLackOfIdentity(t *testing.T) {
 // The node's peer never confirms, so each request takes StallTime, and the burst exceeds both limits.
 // Admission depends on notifyBeforeWait, which needs a real socket.
 func TestABurstWaitsInsteadOfBeingRefused(t *testing.T) {
+	testenv.NeedLinux(t, "reads a request before it admits the next caller")
 	t.Parallel()
 	onRealSockets(t, func(t *testing.T) {
 		const clients = 40
