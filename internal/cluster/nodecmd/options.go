@@ -37,9 +37,9 @@ type Options struct {
 func NewOptions() *Options {
 	cfg := node.DefaultConfig()
 
-	// A node gives up on a silent peer after a quarter of the time that a command waits for a silent node. A test that
-	// raises the second limit needs the first one raised too, or a peer that waits for a CPU would confirm no message.
-	cfg.StallTime = max(cfg.StallTime, statedir.StallTimeout()/4)
+	// If a test makes commands wait longer for a node, nodes must also wait longer for a peer, or a peer that waits for
+	// a CPU would confirm no message. The node must still give up well before the command does.
+	cfg.StallTime = max(cfg.StallTime, statedir.RaisedStallTimeout()/4)
 	return &Options{Config: cfg}
 }
 

@@ -11,7 +11,10 @@ const StallVariable = "GOSSIP_TEST_STALL_TIMEOUT"
 
 // StallTimeout returns how long to wait for the reply of a node that is using no CPU time. A healthy node replies
 // within milliseconds.
-func StallTimeout() time.Duration {
+func StallTimeout() time.Duration { return max(RaisedStallTimeout(), 2*time.Second) }
+
+// RaisedStallTimeout returns the value of StallVariable, or 0 if no test has set it.
+func RaisedStallTimeout() time.Duration {
 	raised, _ := time.ParseDuration(os.Getenv(StallVariable))
-	return max(raised, 2*time.Second)
+	return raised
 }
