@@ -23,7 +23,7 @@ func withUDP(c *Config) {
 
 // elsewhere returns the configuration of a node for a new port, with one peer.
 func (nw *network) elsewhere(id, peer int) Config {
-	cfg := nw.nodes[id].nextConfig()
+	cfg := nw.nodes[id].nextConfig(nw.t)
 	cfg.Listener = listen(nw.t)
 	cfg.Addr, cfg.Peers = cfg.Listener.Addr().String(), []wire.Peer{{ID: peer, Addr: nw.nodes[peer].addr}}
 	cfg.JoinsLate = true

@@ -106,8 +106,12 @@ func (nw *network) run(cfg Config) *running {
 }
 
 // nextConfig returns the configuration for another process of a node. The caller must replace the listener.
-func (r *running) nextConfig() Config {
-	time.Sleep(time.Millisecond) // processes are told apart by their start times, also in virtual time
+func (r *running) nextConfig(t *testing.T) Config {
+	// Processes are told apart by their start times, and the virtual clock advances only during a wait.
+	if _, isVirtual := transportOf(t).(*memory); isVirtual {
+		time.Sleep(time.Millisecond)
+	}
+
 	cfg := r.node.cfg
 	cfg.Seed++
 	return cfg

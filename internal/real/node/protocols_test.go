@@ -145,7 +145,7 @@ func TestANodeThatComesBackEmptyGetsTheHistory(t *testing.T) {
 		old.end(t)
 		delete(nw.nodes, 1)
 		before := nw.repairs()
-		cfg := old.nextConfig()
+		cfg := old.nextConfig(nw.t)
 		cfg.Listener = listen(t) // node 1 dials the others, so any port will do
 		cfg.Addr = cfg.Listener.Addr().String()
 		fresh := nw.run(cfg)

@@ -41,7 +41,7 @@ func (nw *network) keys(node int) string {
 func (nw *network) restart(id int, between func(*Config)) {
 	nw.t.Helper()
 	nw.nodes[id].end(nw.t)
-	cfg := nw.nodes[id].nextConfig()
+	cfg := nw.nodes[id].nextConfig(nw.t)
 	cfg.Listener = must(transportOf(nw.t).Listen(cfg.Addr))(nw.t)
 	between(&cfg)
 	nw.run(cfg)

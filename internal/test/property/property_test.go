@@ -12,18 +12,19 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestEachCheckDrawsTheSameCases(t *testing.T) {
-	if os.Getenv("RAPID_SEED") == "0" {
-		t.Skip("the environment asks for random cases")
-	}
-
+func TestChecksDrawTheSameCasesUnlessTheSeedIsZero(t *testing.T) {
 	draw := func() (cases []uint64) {
 		Check(t, func(t *rapid.T) { cases = append(cases, rapid.Uint64().Draw(t, "case")) })
 		return cases
 	}
 	first := draw()
 	require.NotEmpty(t, first)
-	assert.Equal(t, first, draw())
+
+	if os.Getenv("RAPID_SEED") == "0" {
+		assert.NotEqual(t, first, draw())
+	} else {
+		assert.Equal(t, first, draw())
+	}
 }
 
 func TestNoTestCallsRapidWithoutASeed(t *testing.T) {
