@@ -23,7 +23,7 @@ type activeNodes struct {
 }
 
 func (a *activeNodes) prepare(s *simulation) {
-	*a = activeNodes{active: a.active, nextCheck: idleRounds * int64(RoundLength(s.cfg.Protocol))}
+	*a = activeNodes{active: a.active, nextCheck: idleRounds * int64(s.cfg.Protocol.RoundLength())}
 	info := s.cfg.Protocol.Info()
 	if !info.SpreadsMessages() {
 		return
@@ -111,14 +111,14 @@ func (s *simulation) scheduleCheck() {
 	}
 
 	idle := s.now - lastDelivery
-	minIdle := idleRounds * int64(RoundLength(s.cfg.Protocol))
+	minIdle := idleRounds * int64(s.cfg.Protocol.RoundLength())
 	s.active.nextCheck = max(s.now+idle, lastDelivery+minIdle)
 }
 
 // hasGivenUp reports whether all nodes have stopped offering their messages, and a node that lacks a message has had
 // time to notice that. It also schedules the next check.
 func (s *simulation) hasGivenUp() bool {
-	s.active.nextCheck = s.now + int64(RoundLength(s.cfg.Protocol))
+	s.active.nextCheck = s.now + int64(s.cfg.Protocol.RoundLength())
 
 	hasWaited := s.now-s.lastDeliveryOrFault() >= int64(s.cfg.Protocol.GivesUpAfter())
 	return hasWaited && s.tally.copiesInFlight == 0 && !s.anyActive()

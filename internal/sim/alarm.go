@@ -53,5 +53,5 @@ func (a *alarm) addIfPrivate(deaths Deaths, member int) {
 		deaths.Brief[member]++
 		return
 	}
-	deaths.addPrivate(member, believers)
+	addPrivate(deaths, member, believers)
 }

@@ -12,6 +12,7 @@ import (
 // IsAmong reports whether the metrics include a node, according to Config.Among.
 func (c Config) IsAmong(id int) bool { return c.Among == nil || isListed(c.Among, id) }
 
+// isListed reports whether a list of IDs has an ID.
 func isListed(ascending []int, id int) bool {
 	_, found := slices.BinarySearch(ascending, id)
 	return found

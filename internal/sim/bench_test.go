@@ -93,7 +93,7 @@ func BenchmarkAveraging(b *testing.B) {
 			g := graph(b, topology.Full, n, 0)
 			for b.Loop() {
 				_, err := Run(b.Context(), Config{
-					Graph: g, Protocol: r, Rounds: settings.Rounds{Synchronous: true}, Until: 20 * RoundLength(r),
+					Graph: g, Protocol: r, Rounds: settings.Rounds{Synchronous: true}, Until: 20 * r.RoundLength(),
 				})
 				require.NoError(b, err)
 			}

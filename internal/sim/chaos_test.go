@@ -275,7 +275,7 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 			if !synchronous {
 				cfg.Network.Latency = link.Uniform(5*ms, 20*ms)
 			}
-			length := RoundLength(cfg.Protocol)
+			length := cfg.Protocol.RoundLength()
 			still := &stillness{t: t, nodes: []int{2, 3, 7}, from: length, to: 9 * length}
 			cfg.Observer = still
 			cfg.Faults = fault.Timeline{
@@ -308,7 +308,7 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 	for _, pairing := range []string{"random", "matching"} {
 		protocol := newProtocol(t, "averaging", "pairing", pairing)
-		length := RoundLength(protocol)
+		length := protocol.RoundLength()
 		still := &stillness{t: t, nodes: []int{2, 3}, from: length, to: 9 * length}
 		r := run(t, Config{
 			Graph: graph(t, topology.Full, 10, 0), Protocol: protocol, Rounds: settings.Rounds{Synchronous: true},

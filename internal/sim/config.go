@@ -104,9 +104,9 @@ func (c Config) until() time.Duration {
 	case c.Until > 0:
 		return c.Until
 	case c.Protocol != nil && c.Protocol.Info().Learns():
-		return DefaultLearningCycles * RoundLength(c.Protocol)
+		return DefaultLearningCycles * c.Protocol.RoundLength()
 	case c.Rounds.Synchronous:
-		return DefaultRounds * RoundLength(c.Protocol)
+		return DefaultRounds * c.Protocol.RoundLength()
 	}
 	return DefaultUntil
 }

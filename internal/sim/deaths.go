@@ -2,7 +2,6 @@ package sim
 
 import (
 	"maps"
-	"math"
 	"time"
 
 	"gossip/internal/model/fault"
@@ -55,7 +54,7 @@ func (d Deaths) Add(other Deaths) {
 func (d Deaths) IsZero() bool { return len(d.Pool)+len(d.Private)+len(d.Brief) == 0 }
 
 // addPrivate adds a death of a member that only the nodes in believers have believed.
-func (d Deaths) addPrivate(member int, believers *idSet) {
+func addPrivate(d Deaths, member int, believers *idSet) {
 	d.Private[member]++
 	for id := range believers.all {
 		d.Believers[id]++
@@ -82,7 +81,7 @@ func (d *Detection) SetDeaths(r *Result, faults fault.Timeline, end, unit time.D
 	r.StillDead = l.stillDead()
 	r.Set("still_dead", float64(l.wronglyGone.len))
 
-	faultsEnd, doFaultsEnd := LastFaultEnd(faults)
+	faultsEnd, doFaultsEnd := faults.LastEnd()
 	hasRecovered := doFaultsEnd && faultsEnd <= end && l.wronglyGone.len == 0
 	if hasRecovered {
 		r.Set("t_recover", float64(max(l.recoveredAt-faultsEnd, 0))/float64(unit))
@@ -98,27 +97,8 @@ func (l *listings) stillDead() Deaths {
 		if l.isMajority(believers, member) {
 			deaths.Pool[member] = 1
 		} else {
-			deaths.addPrivate(member, believers)
+			addPrivate(deaths, member, believers)
 		}
 	}
 	return deaths
-}
-
-// LastFaultEnd returns the time from which a pool can recover. It reports false if no fault ends, or if one never does.
-// A crash without a restart is ignored, because a pool recovers without the crashed nodes.
-func LastFaultEnd(faults fault.Timeline) (last time.Duration, found bool) {
-	const forever = math.MaxInt64 // the end of a span whose fault never ends
-	for _, span := range faults.Spans(forever) {
-		if span.Until == forever && span.Kind != fault.Down {
-			return 0, false
-		}
-	}
-
-	for _, c := range faults {
-		if c.Kind != fault.Down {
-			last = c.At
-			found = true
-		}
-	}
-	return last, found
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
@@ -148,24 +147,6 @@ func TestRecoveryFromARestartIsNoFalseDeath(t *testing.T) {
 	tell(d, 27, 5, gossip.Alive, 4)
 	want := figures{"pool_deaths": 0, "private_deaths": 0, "still_dead": 0, "t_recover": 7}
 	requireFigures(t, want, deathsAt(d, 30, faults))
-}
-
-func TestLastFaultEnd(t *testing.T) {
-	const none = time.Duration(-1)
-	for want, plans := range map[time.Duration][][]string{
-		none: {
-			{}, {"crash 2 at 5s"}, {"cut 2 -> rest"}, {"pause 2 for 5s", "lag 3 by 1s"},
-		},
-		9 * time.Second: {
-			{"crash 2 at 4s for 5s"}, {"pause 2 for 9s", "crash 3 at 20s"}, {"pause 2 for 1s every 4s to 10s"},
-		},
-	} {
-		for _, plan := range plans {
-			got, found := LastFaultEnd(withFaults(t, over(t, "swim", "", ""), "full", 5, 1, plan...).Faults)
-			require.Equal(t, want != none, found, plan)
-			assert.Equal(t, max(want, 0), got, plan)
-		}
-	}
 }
 
 // In a pool of two, each probe of the paused node fails, but only the first raises a suspicion.

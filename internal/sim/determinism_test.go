@@ -99,7 +99,7 @@ func TestSameSeedSameRun(t *testing.T) {
 			"synchronous": func(c *Config) { c.Rounds.Synchronous = true },
 			"pause in rounds": func(c *Config) {
 				c.Rounds.Synchronous = true
-				c.Faults = pause(RoundLength(c.Protocol), 2*RoundLength(c.Protocol), 2, 9)
+				c.Faults = pause(c.Protocol.RoundLength(), 2*c.Protocol.RoundLength(), 2, 9)
 			},
 		} {
 			t.Run(info.Name+" "+name, func(t *testing.T) {

@@ -43,7 +43,7 @@ func (e *estimates) prepare(s *simulation) {
 	if !e.aggregates {
 		return
 	}
-	e.roundLength = int64(RoundLength(protocol))
+	e.roundLength = int64(protocol.RoundLength())
 	e.varianceEvery = 1 + s.n/100_000 // computing the variance visits all nodes
 
 	for i := range s.nodes {

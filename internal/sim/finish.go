@@ -60,7 +60,7 @@ func (s *simulation) setMetrics(r *Result) {
 
 	s.sampler.finish(r)
 	if s.learning.on {
-		r.SetEarlyTestError(RoundLength(s.cfg.Protocol), s.timeUnit())
+		r.SetEarlyTestError(s.cfg.Protocol.RoundLength(), s.timeUnit())
 	}
 	if s.members.on && s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetListings(r, time.Duration(s.now), s.timeUnit())

@@ -29,7 +29,7 @@ func (s *simulation) setGraphMetrics(r *Result) {
 	case s.graph.sample != nil && !s.cfg.Protocol.HasOverlay(): // the samples have all metrics that the end needs
 		s.sampleGraphMetrics(r)
 	default:
-		_ = r.SetGraphMetrics(s.graph.ctx, s.cfg, s.graph.read()) // the run checks its context
+		_ = s.graph.read().SetMetrics(s.graph.ctx, r, s.cfg) // the run checks its context
 	}
 }
 

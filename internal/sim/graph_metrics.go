@@ -8,23 +8,22 @@ import (
 	"sync"
 
 	"gossip/internal/base/parallel"
+	"gossip/internal/model/settings"
 	"gossip/topology"
 )
-
-// This file computes the metrics of a PeerGraph. Real runs use it too.
 
 // overlayMetrics names the metrics that a run has without a request if its membership builds an overlay.
 var overlayMetrics = []string{
 	"in_degree", "in_degree_sd", "clustering", "components", "largest_component", "dead_links", "one_sided",
 }
 
-// MeasuresGraph reports whether Result.SetGraphMetrics would set anything.
+// MeasuresGraph reports whether the result has any metric of the graph.
 func (c Config) MeasuresGraph() bool { return len(c.finalGraphMetrics()) > 0 }
 
 // requestedGraphMetrics returns the metrics of the graph that the request has, and that the run can have.
 func (c Config) requestedGraphMetrics() (requested []Metric) {
 	for _, m := range c.Request.Metrics {
-		if m.scope == ofGraph || (m.scope == ofOverlay && c.Protocol.HasMembership()) {
+		if m.IsOfGraph() && (c.Protocol.HasMembership() || !m.HasNeed(settings.Membership)) {
 			requested = append(requested, m)
 		}
 	}
@@ -36,15 +35,15 @@ func (c Config) finalGraphMetrics() []Metric {
 	final := c.requestedGraphMetrics()
 	if c.Protocol.HasOverlay() {
 		for _, name := range overlayMetrics {
-			m, _ := listedMetric(name)
+			m, _ := LookupMetric(name)
 			final = append(final, m)
 		}
 	}
 	return final
 }
 
-// SetGraphMetrics sets the metrics of the graph at the end of a run. It fails only if the context ends.
-func (r *Result) SetGraphMetrics(ctx context.Context, cfg Config, g *PeerGraph) error {
+// SetMetrics sets the metrics of the graph at the end of a run. It fails only if the context ends.
+func (g *PeerGraph) SetMetrics(ctx context.Context, r *Result, cfg Config) error {
 	wanted := cfg.finalGraphMetrics()
 	measured, err := g.measure(ctx, wanted, cfg.Among)
 	if err != nil {

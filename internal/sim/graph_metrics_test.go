@@ -224,7 +224,7 @@ func TestACanceledMeasurementFails(t *testing.T) {
 	cancel()
 	cfg := Config{Graph: graph(t, "line", 3, 1), Protocol: newProtocol(t, "dedup"), Request: requestFor("", "degree")}
 	g := NewPeerGraph([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil)
-	assert.ErrorIs(t, new(Result).SetGraphMetrics(ctx, cfg, g), context.Canceled)
+	assert.ErrorIs(t, g.SetMetrics(ctx, new(Result), cfg), context.Canceled)
 }
 
 func TestTheDeviationOfLargeCountsIsExact(t *testing.T) {

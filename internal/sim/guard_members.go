@@ -64,7 +64,7 @@ func newMemberGuard(s *simulation) *memberGuard {
 	isCalm := len(cfg.Faults) == 0 && network.IsPlain() && !network.Datagrams && !hasBacklog
 	if cfg.Protocol.StandingLinks() && isCalm {
 		roundTrip := 2 * (max(network.Latency.Longest(), network.Between.Longest()) + network.Jitter.Longest())
-		g.mutual.spacing = max(cfg.Protocol.Period(), RoundLength(cfg.Protocol), roundTrip, time.Second)
+		g.mutual.spacing = max(cfg.Protocol.Period(), cfg.Protocol.RoundLength(), roundTrip, time.Second)
 	}
 	return g
 }

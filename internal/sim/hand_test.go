@@ -47,7 +47,7 @@ func run(t testing.TB, cfg Config) Result {
 func TestLaterMessagesTakeAsLong(t *testing.T) {
 	for _, protocol := range []string{"antientropy", "hybrid", "rumor"} {
 		cfg := synchronous(t, 2, protocol)
-		cfg.Messages, cfg.Warmup = []Message{{Origin: 1}, {At: 100 * RoundLength(cfg.Protocol), Origin: 1}}, 1
+		cfg.Messages, cfg.Warmup = []Message{{Origin: 1}, {At: 100 * cfg.Protocol.RoundLength(), Origin: 1}}, 1
 		requireFigures(t, figures{"t_last": 1}, run(t, cfg))
 	}
 }
@@ -260,7 +260,7 @@ func TestByHand(t *testing.T) {
 			"what waited for a round arrives in it", topology.Line, 3, "dedup",
 			func(c *Config) {
 				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
-				round := RoundLength(c.Protocol)
+				round := c.Protocol.RoundLength()
 				c.Faults = pause(round, 5*round, 2)
 			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": 6, "t_avg": (5.0 + 6) / 2, "messages": 2},
@@ -268,7 +268,7 @@ func TestByHand(t *testing.T) {
 			"a client waits for a round", topology.Line, 3, "dedup",
 			func(c *Config) {
 				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
-				c.Faults = pause(0, 5*RoundLength(c.Protocol), 1)
+				c.Faults = pause(0, 5*c.Protocol.RoundLength(), 1)
 			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": 2, "end_time": 7},
 		}, {

@@ -48,7 +48,7 @@ func (l *learning) shareOf(i int) *dataset.Share {
 func (l *learning) endCycle(s *simulation) {
 	l.cycles++
 	if !s.cfg.Rounds.Synchronous {
-		nextEnd := int64(l.cycles+1) * int64(RoundLength(s.cfg.Protocol))
+		nextEnd := int64(l.cycles+1) * int64(s.cfg.Protocol.RoundLength())
 		s.queue.push(event{at: nextEnd, from: fromClock})
 	}
 }

@@ -61,7 +61,7 @@ func TestLostPacketsTakeTheirMassAlong(t *testing.T) {
 	// In each round, push-sum sends half of the mass, and a tenth of that half is lost.
 	cfg := inRounds(t, 1000, "pushsum", "jitter", "0")
 	cfg.Network.Loss = 0.1
-	cfg.Until = 10 * RoundLength(cfg.Protocol)
+	cfg.Until = 10 * cfg.Protocol.RoundLength()
 	assert.InDelta(t, 1-math.Pow(0.95, 10), valueOf(run(t, cfg), "mass_error"), 0.02)
 
 	// Averaging moves no weights, so the nodes agree on a mean that is as far off as the sum.
@@ -88,7 +88,7 @@ func TestACrashTakesASumAndAWeightAlong(t *testing.T) {
 func TestANodeWithoutAnEstimateHasTheErrorOne(t *testing.T) {
 	cfg := inRounds(t, 100, "pushsum", "weight", "one")
 	cfg.Values = slices.Repeat([]float64{1}, 100)
-	cfg.Until = RoundLength(cfg.Protocol) + time.Nanosecond
+	cfg.Until = cfg.Protocol.RoundLength() + time.Nanosecond
 	requireFigures(t, figures{"relative_error": 1, "mass_error": 0}, run(t, cfg))
 }
 

@@ -45,7 +45,7 @@ func newMembers(cfg Config) members {
 		degradesLinks := s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag
 		return degradesLinks && s.Until == forever
 	}
-	_, canRecover := LastFaultEnd(cfg.Faults)
+	_, canRecover := cfg.Faults.LastEnd()
 	return members{
 		on:            true,
 		detection:     NewDetection(cfg),
@@ -192,7 +192,7 @@ func (s *simulation) membersAreDone() bool {
 	}
 
 	// Give up after a long time without a delivery or a fault, unless a slow mechanism is still at work.
-	timeout := maxIdlePeriods * max(period, int64(RoundLength(s.cfg.Protocol)), int64(time.Second))
+	timeout := maxIdlePeriods * max(period, int64(s.cfg.Protocol.RoundLength()), int64(time.Second))
 	if s.now-s.lastDeliveryOrFault() < timeout || s.timersWillSpread() || s.willDetect() || s.willMeetNewcomers() {
 		return false
 	}

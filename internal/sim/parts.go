@@ -47,5 +47,5 @@ func (s *simulation) mayStillRebuild() bool {
 	}
 
 	idle := s.now - max(s.lastDeliveryOrFault(), s.tally.parts.lastNewAt)
-	return idle < idleRounds*int64(RoundLength(s.cfg.Protocol))
+	return idle < idleRounds*int64(s.cfg.Protocol.RoundLength())
 }

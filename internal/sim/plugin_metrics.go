@@ -188,9 +188,13 @@ func (c Config) MeasuresRows() bool {
 
 // DropUnmeasured removes the metrics of liars from a result, unless the run measures them.
 func (c Config) DropUnmeasured(r *Result) {
-	if c.MeasuresLiars() {
-		return
+	if !c.MeasuresLiars() {
+		r.DropLiarMetrics()
 	}
+}
+
+// DropLiarMetrics removes the metrics of protocols and memberships that show what liars achieve.
+func (r *Result) DropLiarMetrics() {
 	for _, m := range liarMetrics() {
 		delete(r.others, m.Name)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
-	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/trace"
@@ -70,20 +69,12 @@ type packetInFlight struct {
 	packet     gossip.Packet
 }
 
-// RoundLength returns the virtual time of a round: the interval of the protocol, or a second.
-func RoundLength(protocol *gossip.Protocol) time.Duration {
-	if interval, ok := protocol.Interval(); ok {
-		return interval
-	}
-	return time.Second
-}
-
 // prepare sets up a run. It reuses the memory of the previous run.
 func (r *rounds) prepare(ctx context.Context, s *simulation) {
 	*r = rounds{
 		sim:          s,
 		ctx:          ctx,
-		length:       int64(RoundLength(s.cfg.Protocol)),
+		length:       int64(s.cfg.Protocol.RoundLength()),
 		contactLimit: s.cfg.Rounds.ConnectionLimit,
 
 		nextRound: r.nextRound.reuse(),

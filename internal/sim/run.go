@@ -101,7 +101,7 @@ const contextCheckEvery = 64
 func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 	until := int64(s.cfg.until())
 	if s.worksInCycles() {
-		s.queue.push(event{at: int64(RoundLength(s.cfg.Protocol)), from: fromClock})
+		s.queue.push(event{at: int64(s.cfg.Protocol.RoundLength()), from: fromClock})
 	}
 
 	for events := 0; s.queue.len > 0; events++ {

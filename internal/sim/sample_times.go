@@ -33,14 +33,14 @@ func (q Request) finestTick(protocol *gossip.Protocol, network link.Settings, is
 
 	switch {
 	case isSynchronous || !info.SpreadsMessages():
-		return Tick(RoundLength(protocol))
+		return Tick(protocol.RoundLength())
 	case followsMembership && repairsAtOnce:
 		const ticksPerPeriod = 50
 		return Tick(protocol.Period() / ticksPerPeriod)
 	case followsMembership:
 		return Tick(protocol.Period())
 	case info.Periodic:
-		return Tick(RoundLength(protocol))
+		return Tick(protocol.RoundLength())
 	}
 
 	latency := network.LongestLatency()

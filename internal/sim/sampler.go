@@ -18,7 +18,7 @@ type sampler struct {
 }
 
 func (p *sampler) prepare(s *simulation) {
-	*p = sampler{Sampling: NewSampling(s.cfg), sim: s, next: never}
+	*p = sampler{Sampling: s.cfg.NewSampling(), sim: s, next: never}
 	if len(p.Curves) == 0 {
 		return
 	}

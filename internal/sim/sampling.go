@@ -21,9 +21,9 @@ type SampledCurve struct {
 }
 
 // NewSampling returns the sampling of a run that has not begun.
-func NewSampling(cfg Config) (s Sampling) {
-	metrics := cfg.Request.RowMetrics(PerTime)
-	if cfg.Protocol.Info().Learns() { // the results of learning always have the curve of test_error
+func (c Config) NewSampling() (s Sampling) {
+	metrics := c.Request.RowMetrics(PerTime)
+	if c.Protocol.Info().Learns() { // the results of learning always have the curve of test_error
 		s.IsSparse = len(metrics) == 0
 		testError, _ := LookupMetric("test_error")
 		if !slices.Contains(metrics, testError) {
@@ -37,7 +37,7 @@ func NewSampling(cfg Config) (s Sampling) {
 	for _, m := range metrics {
 		s.Curves = append(s.Curves, SampledCurve{Metric: m})
 	}
-	s.Tick = cfg.Request.Tick(cfg.Protocol, cfg.Network, cfg.Rounds.Synchronous)
+	s.Tick = c.Request.Tick(c.Protocol, c.Network, c.Rounds.Synchronous)
 	return s
 }
 

@@ -125,7 +125,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 
 // epochOf returns the virtual time at which a run starts, since 1970.
 func epochOf(cfg Config) time.Duration {
-	length := RoundLength(cfg.Protocol)
+	length := cfg.Protocol.RoundLength()
 	epoch := (epochStart + length - 1) / length * length // rounded up to a multiple of the round length
 
 	// If the timers of all nodes are aligned, the run starts at a random moment of their period, as a real run does.

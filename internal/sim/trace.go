@@ -38,7 +38,7 @@ func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 	h.ConnectionLimit = cfg.Rounds.ConnectionLimit
 	h.Hunt = cfg.Rounds.Hunt
 	if h.Synchronous {
-		h.RoundNS = int64(RoundLength(cfg.Protocol))
+		h.RoundNS = int64(cfg.Protocol.RoundLength())
 	} else {
 		h.Latency = cfg.Network.Latency.String()
 	}
@@ -49,7 +49,7 @@ func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 func NewHasher(cfg Config) *trace.Hasher {
 	round := time.Duration(0)
 	if cfg.Rounds.Synchronous {
-		round = RoundLength(cfg.Protocol)
+		round = cfg.Protocol.RoundLength()
 	}
 	return trace.NewHasher(round)
 }

@@ -134,7 +134,7 @@ func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
 		Graph:    graph,
 		Protocol: p,
 		Seed:     1,
-		Until:    trialRounds * RoundLength(p),
+		Until:    trialRounds * p.RoundLength(),
 		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.1},
 	}
 	for i := range messages {
@@ -180,7 +180,7 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 // runLonger lets the nodes continue for some rounds after the end of the run.
 func (s *simulation) runLonger(ctx context.Context) {
 	const laterRounds = 10
-	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
+	roundLength := max(s.cfg.Protocol.RoundLength(), 100*time.Millisecond)
 	if isOnlyMembershipAdded(s.cfg.Protocol) {
 		roundLength = s.cfg.Protocol.Period()
 	}

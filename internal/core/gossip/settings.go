@@ -129,6 +129,14 @@ func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
 // Interval returns the time between two cycles of a node, and whether the protocol has cycles.
 func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }
 
+// RoundLength returns the virtual time of a round: the interval of the protocol, or a second.
+func (p *Protocol) RoundLength() time.Duration {
+	if interval, ok := p.Interval(); ok {
+		return interval
+	}
+	return time.Second
+}
+
 // MaxInterval returns the longest time between two cycles of a node.
 func (p *Protocol) MaxInterval() time.Duration {
 	return max(p.setup.Interval, p.values.DurationOrZero("max_interval"), p.inner.SlowRepair)

@@ -94,7 +94,7 @@ func (c *Comparison) realSide() (*processes, error) {
 
 	if c.Protocol.Info().Learns() {
 		p.Data = c.Data
-		p.Until = comparedCycles * sim.RoundLength(c.Protocol)
+		p.Until = comparedCycles * c.Protocol.RoundLength()
 	}
 	if !c.Protocol.Info().Aggregates() {
 		if err := c.drawWorkload(&p.Config); err != nil {

@@ -82,7 +82,7 @@ func (p *processes) waitUntilAllKnow(ctx context.Context) error {
 
 	// poll overwrites p.expired. If a previous wait of this run has timed out, the run must still count as expired.
 	hadExpired := p.expired
-	_, canRecover := sim.LastFaultEnd(p.Faults)
+	_, canRecover := p.Faults.LastEnd()
 	allKnow := func() (bool, error) {
 		isRecovering := canRecover && p.members.isAnyLiveMemberAccused(p.Config)
 		return p.members.allKnow(observers) && !isRecovering, nil

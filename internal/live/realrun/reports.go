@@ -73,7 +73,7 @@ func (p *processes) setNodeValues(ctx context.Context, r *sim.Result, reports []
 	if !p.MeasuresGraph() {
 		return nil
 	}
-	return r.SetGraphMetrics(ctx, p.Config, p.peerGraph(reports, down, applied))
+	return p.peerGraph(reports, down, applied).SetMetrics(ctx, r, p.Config)
 }
 
 // peerGraph returns the live nodes and their peers. down has the IDs of the nodes that are not live, and applied has

@@ -45,12 +45,12 @@ func (p *processes) startClock(ctx context.Context, start time.Time) {
 }
 
 func newSampler(p *processes) *sampler {
-	s := &sampler{Sampling: sim.NewSampling(p.Config), run: p, poller: newPoller(p), ended: make(chan struct{})}
+	s := &sampler{Sampling: p.Config.NewSampling(), run: p, poller: newPoller(p), ended: make(chan struct{})}
 	s.Curves = slices.DeleteFunc(s.Curves, func(c sim.SampledCurve) bool { return !scenario.IsPolled(c.Metric) })
 
 	switch info := p.Protocol.Info(); {
 	case info.Learns():
-		s.limit = cmp.Or(p.Until, sim.DefaultLearningCycles*sim.RoundLength(p.Protocol))
+		s.limit = cmp.Or(p.Until, sim.DefaultLearningCycles*p.Protocol.RoundLength())
 	case info.SpreadsMessages() && p.RunsIdle():
 		s.limit = p.Until
 	}
@@ -156,7 +156,7 @@ func (s *sampler) finish(ctx context.Context, r *sim.Result) {
 	}
 
 	s.Finish(r, inSeconds(s.previous), s.isAtRest())
-	r.SetEarlyTestError(sim.RoundLength(s.run.Protocol), time.Second)
+	r.SetEarlyTestError(s.run.Protocol.RoundLength(), time.Second)
 }
 
 // isAtRest reports whether the nodes would send nothing more if the run went on.

@@ -97,7 +97,7 @@ func TestTheGraphOfASampleComesFromTheReports(t *testing.T) {
 		p := &processes{Config: sim.Config{Graph: graph, Protocol: protocol, Request: requestOf(sim.PerNode, "degree")}}
 
 		var r sim.Result
-		require.NoError(t, r.SetGraphMetrics(t.Context(), p.Config, p.peerGraph(reports, map[int]bool{4: true}, nil)))
+		require.NoError(t, p.peerGraph(reports, map[int]bool{4: true}, nil).SetMetrics(t.Context(), r, p.Config))
 		assert.Equal(t, want, r.Rows["degree"], membership)
 	}
 }

@@ -2,6 +2,7 @@ package fault
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -45,5 +46,27 @@ func TestRepetitionKeepsItsNodes(t *testing.T) {
 		}
 		assert.Equal(t, []float64{1, 3, 6, 8, 11, 12}, times, what)
 		assert.Len(t, Plan{f}.Affected(line), 3, what)
+	}
+}
+
+func TestLastEnd(t *testing.T) {
+	_, found := Timeline{}.LastEnd()
+	assert.False(t, found)
+
+	const none = time.Duration(-1)
+	for text, want := range map[string]time.Duration{
+		"crash 2 at 5s":                  none,
+		"cut 2 -> rest":                  none,
+		"pause 2 for 5s; lag 3 by 1s":    none,
+		"crash 2 at 4s for 5s":           9 * time.Second,
+		"pause 2 for 9s; crash 3 at 20s": 9 * time.Second,
+		"pause 2 for 1s every 4s to 10s": 9 * time.Second,
+	} {
+		timeline, err := plan(t, text, Clock{}).Timeline(5, 1)
+		require.NoError(t, err)
+
+		got, found := timeline.LastEnd()
+		require.Equal(t, want != none, found, text)
+		assert.Equal(t, max(want, 0), got, text)
 	}
 }

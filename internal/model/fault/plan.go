@@ -303,3 +303,22 @@ func (f Fault) checkSize(n int) error {
 	}
 	return nil
 }
+
+// LastEnd returns the time from which a pool can recover. It reports false if no fault ends, or if one never does.
+// A crash without a restart is ignored, because a pool recovers without the crashed nodes.
+func (t Timeline) LastEnd() (last time.Duration, found bool) {
+	const forever = math.MaxInt64 // the end of a span whose fault never ends
+	for _, span := range t.Spans(forever) {
+		if span.Until == forever && span.Kind != Down {
+			return 0, false
+		}
+	}
+
+	for _, c := range t {
+		if c.Kind != Down {
+			last = c.At
+			found = true
+		}
+	}
+	return last, found
+}

@@ -13,7 +13,6 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 	"gossip/topology"
@@ -52,7 +51,7 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 		if err != nil {
 			return err
 		}
-		c.RoundMS = text.Milliseconds(sim.RoundLength(protocol))
+		c.RoundMS = text.Milliseconds(protocol.RoundLength())
 
 		// Some parameters let a node skip rounds. They are 0 by default in the checks, which run in synchronous rounds.
 		// Set them to 0 for the real nodes too, so that real and simulated nodes behave alike.

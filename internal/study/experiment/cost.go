@@ -328,7 +328,7 @@ func estimateLearning(s *scenario.Setup, data dataset.Size, edges float64) (int6
 	memory := bytesPerWeight*(weights+trainingCells) + packets*memoryPerPacket
 
 	// The conversions to float64 prevent fused operations, so that the estimate is the same on every machine.
-	cycles := float64(s.Until / sim.RoundLength(s.Protocol))
+	cycles := float64(s.Until / s.Protocol.RoundLength())
 	perPacket := nsPerPacket + float64(features*nsPerWeight)
 	perCycle := float64(trainingCells*nsPerTrainingCell) + float64(n*perPacket)
 	tests := min(cycles, testsPerNode) * n

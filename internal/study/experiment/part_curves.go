@@ -106,5 +106,5 @@ func timeOfCycle(cycle int, p scenario.Point) float64 {
 	if p.Setup.Rounds.Synchronous {
 		return float64(cycle)
 	}
-	return float64(time.Duration(cycle)*sim.RoundLength(p.Setup.Protocol)) / float64(time.Second)
+	return float64(time.Duration(cycle)*p.Setup.Protocol.RoundLength()) / float64(time.Second)
 }

@@ -52,7 +52,7 @@ func hashedRun(t *rapid.T, cfg sim.Config) (sim.Result, string) {
 // timeUnitOf returns the unit of the times in the result of a run.
 func timeUnitOf(cfg sim.Config) time.Duration {
 	if cfg.Rounds.Synchronous {
-		return sim.RoundLength(cfg.Protocol)
+		return cfg.Protocol.RoundLength()
 	}
 	return time.Second
 }

@@ -106,7 +106,7 @@ func (r *Report) fittingIncidentMetrics() []string {
 		if len(p.Runs) == 0 {
 			return false
 		}
-		_, doFaultsEnd := sim.LastFaultEnd(p.timelineOf(p.Runs[0]))
+		_, doFaultsEnd := p.timelineOf(p.Runs[0]).LastEnd()
 		return doFaultsEnd
 	}
 

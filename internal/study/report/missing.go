@@ -186,7 +186,7 @@ func isUnknownToRelease(p Summary, run experiment.Run, m sim.Metric) bool {
 
 // whyNoRecovery returns the reason why a run lacks t_recover.
 func whyNoRecovery(p Summary, run experiment.Run) string {
-	faultsEnd, doFaultsEnd := sim.LastFaultEnd(p.timelineOf(run))
+	faultsEnd, doFaultsEnd := p.timelineOf(run).LastEnd()
 	end, _ := run.Value("end_time")
 	switch {
 	case !detectsFailures(*p.Point):

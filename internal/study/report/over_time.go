@@ -13,7 +13,7 @@ import (
 // timeUnit returns the unit of the times in the results of a point: a round or a second.
 func (p Summary) timeUnit() time.Duration {
 	if p.Setup.Rounds.Synchronous {
-		return sim.RoundLength(p.Setup.Protocol)
+		return p.Setup.Protocol.RoundLength()
 	}
 	return time.Second
 }

@@ -131,7 +131,7 @@ func (c bloomCase) pullFigures() (figures []figure) {
 // first filters are empty, and so have no false positives. Then comes an idle round, in which both nodes have the same
 // messages. At the end of that round, node 1 publishes the c.missing messages, and node 2 pulls until it has them all.
 func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	round := sim.RoundLength(cfg.Protocol)
+	round := cfg.Protocol.RoundLength()
 	idleAt := 2 * round
 	missing := slices.Repeat([]sim.Message{{At: idleAt, Origin: 1}}, c.missing)
 	cfg.Messages = slices.Concat(cfg.Messages, missing)

@@ -92,7 +92,7 @@ func pushSumRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.
 	var variance [2]float64 // the variance at these two rounds, relative to the variance at the start
 	for i, round := range []int{from, to} {
 		cfg.Error = 0 // do not stop at an error bound
-		cfg.Until = time.Duration(round) * sim.RoundLength(cfg.Protocol)
+		cfg.Until = time.Duration(round) * cfg.Protocol.RoundLength()
 		r, err := w.Run(ctx, cfg)
 		if err != nil {
 			return experiment.Run{}, err

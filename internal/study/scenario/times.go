@@ -20,7 +20,7 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 	unit := time.Second // the rate counts messages per unit
 	until := time.Duration(sim.DefaultUntil)
 	if s.IsSynchronous() {
-		unit = sim.RoundLength(setup.Protocol)
+		unit = setup.Protocol.RoundLength()
 		until = sim.DefaultRounds * unit
 		setup.Load.Round = unit
 	}
@@ -52,7 +52,7 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 func (s *Scenario) clock(setup *Setup) fault.Clock {
 	clock := fault.Clock{End: setup.Until}
 	if s.IsSynchronous() {
-		clock.Round = sim.RoundLength(setup.Protocol)
+		clock.Round = setup.Protocol.RoundLength()
 	}
 	return clock
 }
@@ -67,7 +67,7 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 	until := s.Text("until")
 	if until == "" {
 		if setup.Protocol.Info().Learns() {
-			setup.Until = sim.DefaultLearningCycles * sim.RoundLength(setup.Protocol)
+			setup.Until = sim.DefaultLearningCycles * setup.Protocol.RoundLength()
 		}
 		return nil
 	}
@@ -88,7 +88,7 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 			until, maxRounds)
 	}
 
-	round := sim.RoundLength(setup.Protocol)
+	round := setup.Protocol.RoundLength()
 	if time.Duration(rounds) > maxTime/round {
 		return problem.Usagef("--until %s: %.0f rounds of %v overflow the simulated clock",
 			until, rounds, round).WithHint("use fewer rounds or a shorter protocol interval")

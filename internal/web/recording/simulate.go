@@ -37,7 +37,7 @@ func newInspectors(setup *scenario.Setup) []inspector {
 // roundOf returns the length of a round, or 0 if the run has no rounds.
 func roundOf(setup *scenario.Setup) time.Duration {
 	if setup.Rounds.Synchronous {
-		return sim.RoundLength(setup.Protocol)
+		return setup.Protocol.RoundLength()
 	}
 	return 0
 }

@@ -150,7 +150,7 @@ func (r *replayer) addFaults(cfg sim.Config) error {
 	}
 	r.length = max(r.length, cmp.Or(cfg.Until, lastEnd))
 
-	end, doEnd := sim.LastFaultEnd(cfg.Faults)
+	end, doEnd := cfg.Faults.LastEnd()
 	hasLastingFault := len(cfg.Faults) > 0 && (!doEnd || end > r.length)
 	r.faultsEnd = r.faultsEnd && !hasLastingFault
 	return nil
