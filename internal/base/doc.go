@@ -4,6 +4,7 @@
 //	text      formatting and parsing of words, numbers and tables; suggestions after a typo
 //	wait      sleeping and polling with a context
 //	parallel  bounded and interruptible concurrency
+//	idset     sets of node IDs
 //	minheap   a priority queue
 //	distance  the distances in a graph, exact or from a sample of its nodes
 //	lazyre    regular expressions that are compiled at their first use

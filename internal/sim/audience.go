@@ -3,8 +3,10 @@ package sim
 import (
 	"slices"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
@@ -25,14 +27,14 @@ type audience struct {
 	liveHonest int // the number of live honest nodes, whether or not they subscribe
 }
 
-func (a *audience) prepare(cfg Config) {
+func (a *audience) prepare(cfg runspec.Config) {
 	n := cfg.Graph.Len()
 	*a = audience{size: n, live: n, liveHonest: n}
 
 	if ids := cfg.Byzantine(); len(ids) > 0 {
-		a.byzantine = nodeMask(ids, n)
+		a.byzantine = idset.Mask(ids, n)
 		a.conducts = make([]gossip.Conduct, n)
-		a.atEnd = cfg.faultsInTime().Conducts(n)
+		a.atEnd = cfg.FaultsInTime().Conducts(n)
 		a.liveHonest -= len(ids)
 	}
 
@@ -40,10 +42,10 @@ func (a *audience) prepare(cfg Config) {
 		a.topics = []string{cfg.Topic}
 	}
 	if cfg.Among != nil {
-		a.among = nodeMask(cfg.Among, n)
+		a.among = idset.Mask(cfg.Among, n)
 	}
 	if cfg.Subscribers != nil {
-		a.subscribes = nodeMask(cfg.Subscribers, n)
+		a.subscribes = idset.Mask(cfg.Subscribers, n)
 	}
 
 	a.isPartial = a.byzantine != nil || a.subscribes != nil
@@ -51,49 +53,6 @@ func (a *audience) prepare(cfg Config) {
 		a.size = len(cfg.Audience())
 		a.live = a.size
 	}
-}
-
-// faultsInTime returns the changes that are due before the run expires.
-func (c Config) faultsInTime() fault.Timeline {
-	if late := slices.IndexFunc(c.Faults, func(f fault.Change) bool { return f.At > c.until() }); late >= 0 {
-		return c.Faults[:late]
-	}
-	return c.Faults
-}
-
-// Byzantine returns the nodes that misbehave at any time of the run, ascending.
-func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
-
-// Audience returns the nodes that the metrics of messages count, ascending: the honest subscribers.
-func (c Config) Audience() (ids []int) {
-	n := c.Graph.Len()
-	uncounted := trace.Uncounted(n, c.Byzantine(), c.Subscribers)
-	for i, isLeftOut := range nodeMask(uncounted, n) {
-		if !isLeftOut {
-			ids = append(ids, i+1)
-		}
-	}
-	return ids
-}
-
-// Subscribes reports whether a node subscribes to the topic of the run's messages.
-func (c Config) Subscribes(id int) bool {
-	return c.Subscribers == nil || isListed(c.Subscribers, id)
-}
-
-// MeasuresChangedTexts reports whether the result has the metrics of changed texts.
-func (c Config) MeasuresChangedTexts() bool {
-	isCorrupt := func(f fault.Change) bool { return f.Kind == fault.Corrupt }
-	return c.CountChanged || slices.ContainsFunc(c.Faults, isCorrupt)
-}
-
-// nodeMask returns a slice that says, for each of n node indexes, whether the node's ID is in ids.
-func nodeMask(ids []int, n int) []bool {
-	mask := make([]bool, n)
-	for _, id := range ids {
-		mask[id-1] = true
-	}
-	return mask
 }
 
 func (a *audience) isHonest(i uint32) bool { return a.byzantine == nil || !a.byzantine[i] }

@@ -5,14 +5,15 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/require"
 )
 
 func newProtocol(t testing.TB, name string, params ...string) *gossip.Protocol {
@@ -44,10 +45,10 @@ func BenchmarkMessage(b *testing.B) {
 				for i := 0; b.Loop(); i++ {
 					g := graph(b, topology.Random, n, uint64(i))
 					began := time.Now()
-					result, err := Run(b.Context(), Config{
+					result, err := Run(b.Context(), runspec.Config{
 						Graph: g, Protocol: r, Seed: uint64(i),
 						Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
-						Messages: []Message{{Origin: 1}},
+						Messages: []runspec.Message{{Origin: 1}},
 					})
 					alone += time.Since(began)
 					require.NoError(b, err)
@@ -73,8 +74,8 @@ func BenchmarkGossipSub(b *testing.B) {
 			Kind: topology.Random, N: 10_000, Values: map[string]float64{"degree": 20}, Seed: seed,
 		})
 		require.NoError(b, err)
-		result, err := Run(b.Context(), Config{
-			Graph: g, Protocol: protocol, Seed: seed, Messages: []Message{{Origin: 1}},
+		result, err := Run(b.Context(), runspec.Config{
+			Graph: g, Protocol: protocol, Seed: seed, Messages: []runspec.Message{{Origin: 1}},
 			Network: link.Settings{Latency: link.Uniform(20*time.Millisecond, 100*time.Millisecond)},
 		})
 		require.NoError(b, err)
@@ -92,7 +93,7 @@ func BenchmarkAveraging(b *testing.B) {
 			r := newProtocol(b, "averaging", "digits", "15", "jitter", "0")
 			g := graph(b, topology.Full, n, 0)
 			for b.Loop() {
-				_, err := Run(b.Context(), Config{
+				_, err := Run(b.Context(), runspec.Config{
 					Graph: g, Protocol: r, Rounds: settings.Rounds{Synchronous: true}, Until: 20 * r.RoundLength(),
 				})
 				require.NoError(b, err)

@@ -5,17 +5,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // onALine returns a run on a line of 5 with a latency of 10 ms, and a message from node 1.
-func onALine(t *testing.T, protocol string, faults ...string) Config {
+func onALine(t *testing.T, protocol string, faults ...string) runspec.Config {
 	cfg := withFaults(t, newProtocol(t, protocol), topology.Line, 5, 1, faults...)
 	cfg.Network.Latency, cfg.ThroughWire = link.Constant(10*ms), true
 	return cfg
@@ -66,7 +67,7 @@ func TestEveryProtocolHasByzantineFaults(t *testing.T) {
 				cfg.ThroughWire, cfg.Messages = false, nil
 				for i := range 5 {
 					text := strings.Repeat(fmt.Sprint(i), 100<<10)
-					cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: text})
+					cfg.Messages = append(cfg.Messages, runspec.Message{Origin: 1, Text: text})
 				}
 				r := run(t, cfg)
 				assert.NotEqual(t, trace.Expired, r.End, faults)
@@ -118,7 +119,7 @@ func TestByzantineNodesInAnAggregation(t *testing.T) {
 func TestByzantineNodesAndTheSharedState(t *testing.T) {
 	for faults, want := range map[string]float64{"drop 2": 0.75, "drop 2 to 5s": 1, "drop 5": 1, "corrupt 2": 1} {
 		cfg := onALine(t, "dedup", faults)
-		cfg.Writes = []Write{writeAt(t, 0, 1, "set a b")}
+		cfg.Writes = []runspec.Write{writeAt(t, 0, 1, "set a b")}
 		r := run(t, cfg)
 		requireFigures(t, figures{"agreement": want}, r)
 		assert.NotEqual(t, trace.Expired, r.End, faults)

@@ -8,17 +8,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 var seeds = flag.Int("seeds", 15, "how many random fault plans each protocol goes through")
@@ -103,7 +104,7 @@ func TestStormsThenCoverage(t *testing.T) {
 			for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 				rng := rand.New(rand.NewPCG(uint64(seed), 1))
 				n := 4 + rng.IntN(30)
-				cfg := Config{
+				cfg := runspec.Config{
 					Graph: graph(t, "powerlaw", n, uint64(seed)), Seed: uint64(seed),
 					Protocol: newProtocol(t, info.Name, "linger", lingerFor(uint64(seed))),
 					Network:  link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Faults: randomFaults(rng, n),
@@ -115,12 +116,12 @@ func TestStormsThenCoverage(t *testing.T) {
 					cfg.Network.Processing = link.Uniform(0, 30*ms)
 				}
 				for k := range 1 + rng.IntN(6) {
-					cfg.Messages = append(cfg.Messages, Message{
+					cfg.Messages = append(cfg.Messages, runspec.Message{
 						At:     time.Duration(k*rng.IntN(300)) * ms,
 						Origin: 1 + rng.IntN(n), Relays: uint8(1 + rng.IntN(2)),
 					})
 				}
-				slices.SortFunc(cfg.Messages, func(a, b Message) int { return int(a.At - b.At) })
+				slices.SortFunc(cfg.Messages, func(a, b runspec.Message) int { return int(a.At - b.At) })
 				again := fmt.Sprintf("seed %d; once more: go test ./internal/sim -run '%s' -seeds %d",
 					seed, t.Name(), seed+1)
 				r, err := w.Run(t.Context(), cfg)
@@ -177,7 +178,7 @@ func TestMassIsConserved(t *testing.T) {
 	for _, protocol := range []string{"pushsum", "averaging"} {
 		for _, seed := range testenv.Cases(t, quickSeeds, *seeds) {
 			rng := rand.New(rand.NewPCG(uint64(seed), 2))
-			cfg := Config{
+			cfg := runspec.Config{
 				Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Seed: uint64(seed),
 				Until:   5 * time.Second,
 				Network: link.Settings{Latency: link.Uniform(1*ms, 300*ms), Loss: .1, Duplicate: .05, Datagrams: true},
@@ -195,9 +196,9 @@ func TestMassIsConserved(t *testing.T) {
 func TestAnEmptiedNetwork(t *testing.T) {
 	all := []int{1, 2, 3, 4}
 	for _, info := range catalog.Protocols() {
-		cfg := Config{
+		cfg := runspec.Config{
 			Graph: graph(t, topology.Full, 4, 0), Protocol: newProtocol(t, info.Name), Until: time.Minute,
-			Messages: []Message{{Origin: 1}, {At: 30 * ms, Origin: 1}, {At: time.Second, Origin: 2}},
+			Messages: []runspec.Message{{Origin: 1}, {At: 30 * ms, Origin: 1}, {At: time.Second, Origin: 2}},
 			Faults: fault.Timeline{{At: 20 * ms, Kind: fault.Down, Nodes: all},
 				{At: 50 * ms, Kind: fault.Up, Nodes: all}},
 		}
@@ -220,11 +221,11 @@ func TestAnEmptiedNetwork(t *testing.T) {
 func TestWhoCannotBeReached(t *testing.T) {
 	stuck := 0
 	for seed := range uint64(40) {
-		r := run(t, Config{
+		r := run(t, runspec.Config{
 			Graph:    graph(t, "imp2d", 64, seed),
 			Protocol: newProtocol(t, "rumor", "stop", "heard", "k", "3", "jitter", "0", "max_interval", "0"),
 			Seed:     seed,
-			Rounds:   settings.Rounds{Synchronous: true}, Messages: []Message{{Origin: 1}},
+			Rounds:   settings.Rounds{Synchronous: true}, Messages: []runspec.Message{{Origin: 1}},
 		})
 		covered, _ := r.Value("coverage")
 		assert.Equal(t, covered == 1, r.End == trace.Covered)
@@ -235,9 +236,9 @@ func TestWhoCannotBeReached(t *testing.T) {
 	}
 	assert.Positive(t, stuck, "of 40")
 	for _, protocol := range []string{"antientropy", "hybrid"} {
-		r := run(t, Config{
+		r := run(t, runspec.Config{
 			Graph: graph(t, topology.Circular, 8, 1), Protocol: newProtocol(t, protocol),
-			Messages: []Message{{Origin: 1}},
+			Messages: []runspec.Message{{Origin: 1}},
 			Faults:   fault.Timeline{{Kind: fault.Split, Groups: [][]int{{1, 2, 3}}}},
 		})
 		assert.Equal(t, trace.Stuck, r.End, protocol)
@@ -268,7 +269,7 @@ func (s *stillness) Observe(r trace.Record) {
 func TestAPausedNodeStandsStill(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		for _, synchronous := range []bool{false, true} {
-			cfg := Config{
+			cfg := runspec.Config{
 				Graph: graph(t, topology.Random, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
 				Rounds: settings.Rounds{Synchronous: synchronous},
 			}
@@ -289,7 +290,7 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 				{At: still.to, Kind: fault.Resume, Nodes: still.nodes},
 			}
 			if info.SpreadsMessages() {
-				cfg.Messages = []Message{{Origin: 1}, {At: 2 * length, Origin: 2},
+				cfg.Messages = []runspec.Message{{Origin: 1}, {At: 2 * length, Origin: 2},
 					{At: 2 * length, Origin: 12}}
 			}
 			r := runAndBalanceMass(t, cfg)
@@ -310,7 +311,7 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 		protocol := newProtocol(t, "averaging", "pairing", pairing)
 		length := protocol.RoundLength()
 		still := &stillness{t: t, nodes: []int{2, 3}, from: length, to: 9 * length}
-		r := run(t, Config{
+		r := run(t, runspec.Config{
 			Graph: graph(t, topology.Full, 10, 0), Protocol: protocol, Rounds: settings.Rounds{Synchronous: true},
 			Faults: pause(still.from, still.to, still.nodes...), Observer: still,
 		})
@@ -324,12 +325,12 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		for _, kind := range []string{topology.Full, topology.Random} {
 			for _, synchronous := range []bool{false, true} {
-				cfg := Config{
+				cfg := runspec.Config{
 					Graph: graph(t, kind, 20, 4), Protocol: newProtocol(t, info.Name), Seed: 4,
 					Rounds: settings.Rounds{Synchronous: synchronous}, Faults: pause(0, 0, 2, 3),
 				}
 				if info.SpreadsMessages() {
-					cfg.Messages = []Message{{Origin: 1}, {At: ms, Origin: 2}}
+					cfg.Messages = []runspec.Message{{Origin: 1}, {At: ms, Origin: 2}}
 				}
 				r := run(t, cfg)
 				name := fmt.Sprintf("%s, %s, synchronous %v", info.Name, kind, synchronous)
@@ -342,9 +343,9 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 			}
 		}
 	}
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, topology.Full, onDemandFrom, 0), Protocol: newProtocol(t, "antientropy"),
-		Messages: []Message{{Origin: 1}}, Faults: pause(0, 0, 2),
+		Messages: []runspec.Message{{Origin: 1}}, Faults: pause(0, 0, 2),
 	}
 	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 	cfg.Graph = graph(t, topology.Full, 20, 0)
@@ -359,7 +360,7 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 
 // TestMassThatIsMissing: mass that a crash took cannot come back, so the estimates settle at another value.
 func TestMassThatIsMissing(t *testing.T) {
-	r := run(t, Config{
+	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, 16, 1), Protocol: newProtocol(t, "averaging"), Error: 1e-6,
 		Faults: fault.Timeline{{At: 50 * ms, Kind: fault.Down, Nodes: []int{16}}},
 	})

@@ -4,21 +4,23 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
-
 	"gossip/internal/core/wire"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
 )
 
 func TestCompressionChangesOnlyBytesIfTheyTakeNoTime(t *testing.T) {
 	for _, linger := range []string{"0", "5ms"} {
-		cfg := Config{Graph: graph(t, topology.Full, 5, 1), Protocol: newProtocol(t, "plumtree", "linger", linger),
-			Network: link.Settings{Latency: link.Exponential(10 * ms), Loss: 0.1, Duplicate: 0.1}}
+		cfg := runspec.Config{Graph: graph(t, topology.Full, 5, 1),
+			Protocol: newProtocol(t, "plumtree", "linger", linger),
+			Network:  link.Settings{Latency: link.Exponential(10 * ms), Loss: 0.1, Duplicate: 0.1}}
 		for i := range 10 {
-			cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: filler.Text(1, i, 200, 4)})
+			cfg.Messages = append(cfg.Messages, runspec.Message{Origin: 1, Text: filler.Text(1, i, 200, 4)})
 		}
 		plain := run(t, cfg)
 		cfg.Compress = true
@@ -36,8 +38,8 @@ func TestCompressionChangesOnlyBytesIfTheyTakeNoTime(t *testing.T) {
 func TestABatchArrivesWhenItsFrameHasLeft(t *testing.T) {
 	const rate = 1000
 	for _, network := range []link.Settings{{Bandwidth: rate}, {Uploads: &link.Uploads{Rest: rate}}} {
-		cfg := Config{Graph: graph(t, topology.Line, 2, 1), Protocol: newProtocol(t, "dedup", "linger", "5ms"),
-			Network: network, Compress: true, Messages: make([]Message, 50)}
+		cfg := runspec.Config{Graph: graph(t, topology.Line, 2, 1), Protocol: newProtocol(t, "dedup", "linger", "5ms"),
+			Network: network, Compress: true, Messages: make([]runspec.Message, 50)}
 		for i := range cfg.Messages {
 			cfg.Messages[i].Origin = 1
 		}
@@ -63,8 +65,9 @@ func (f *frameSizes) Observe(r trace.Record) {
 func TestSizesAreThoseOfRealFrames(t *testing.T) {
 	for size, tolerance := range map[int]float64{minLongText - 1: 0, 2 * minLongText: 0.01} {
 		var frames frameSizes
-		r := run(t, Config{Graph: graph(t, topology.Line, 12, 1), Protocol: newProtocol(t, "dedup"), Compress: true,
-			Messages: []Message{{Origin: 1, Text: filler.Text(1, 1, size, 6)}}, Observer: &frames})
+		r := run(t,
+			runspec.Config{Graph: graph(t, topology.Line, 12, 1), Protocol: newProtocol(t, "dedup"), Compress: true,
+				Messages: []runspec.Message{{Origin: 1, Text: filler.Text(1, 1, size, 6)}}, Observer: &frames})
 		assert.InEpsilon(t, frames.sum, valueOf(r, "payload_bytes"), tolerance)
 	}
 }

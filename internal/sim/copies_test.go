@@ -5,11 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
+
+	"github.com/stretchr/testify/require"
 )
 
 // Real nodes report the copies of a message from their stores. For trace and run to agree with the simulator,
@@ -19,11 +20,11 @@ func TestStoresCountEveryCopy(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		for seed := uint64(0); seed < 10 && info.SpreadsMessages(); seed++ {
 			const n = 12
-			_, err := w.Run(t.Context(), Config{
+			_, err := w.Run(t.Context(), runspec.Config{
 				Graph: graph(t, "powerlaw", n, seed), Protocol: newProtocol(t, info.Name), Seed: seed,
 				Network:  link.Settings{Latency: link.Uniform(1*ms, 40*ms), Duplicate: 0.1},
 				Faults:   randomFaults(rand.New(rand.NewPCG(seed, 1)), n),
-				Messages: []Message{{Origin: 1}, {Origin: 2, At: 50 * ms}}, Until: 10 * time.Minute,
+				Messages: []runspec.Message{{Origin: 1}, {Origin: 2, At: 50 * ms}}, Until: 10 * time.Minute,
 			})
 			require.NoError(t, err)
 			stored := 0
@@ -38,9 +39,9 @@ func TestStoresCountEveryCopy(t *testing.T) {
 
 func TestALargeRunOnlyCountsDuplicates(t *testing.T) {
 	w := NewWorker()
-	_, err := w.Run(t.Context(), Config{
+	_, err := w.Run(t.Context(), runspec.Config{
 		Graph: graph(t, "circular", onePathFrom, 0), Protocol: newProtocol(t, "dedup"),
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 	})
 	require.NoError(t, err)
 	var paths, copies int

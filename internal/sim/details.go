@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
 )
 
 // details counts packets for single nodes and messages. A run has it only if its request needs it, because the counts
@@ -24,13 +25,13 @@ type messageDetails struct {
 }
 
 // newDetails returns nil if the request needs no details.
-func newDetails(q Request, nodes, messages int) *details {
-	needsCounts := func(m Metric) bool {
-		isOfSingleNodes := q.Per == PerNode || m.Base() != m.Name
+func newDetails(q measure.Request, nodes, messages int) *details {
+	needsCounts := func(m measure.Metric) bool {
+		isOfSingleNodes := q.Per == measure.PerNode || m.Base() != m.Name
 		isCountOfCopies := m.Base() == "traffic" || m.Base() == "duplicates"
 		return m.Base() == "sent_bytes" || (isCountOfCopies && isOfSingleNodes)
 	}
-	if q.Per != PerMessage && !slices.ContainsFunc(q.Metrics, needsCounts) {
+	if q.Per != measure.PerMessage && !slices.ContainsFunc(q.Metrics, needsCounts) {
 		return nil
 	}
 

@@ -7,15 +7,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // contents is an observer that hashes what packets contain, without their addresses in memory.
@@ -58,7 +60,7 @@ func (c *contents) addText(text string) {
 }
 
 // traced makes a run and returns the hash of its contents.
-func traced(t *testing.T, w *Worker, cfg Config) (uint64, Result) {
+func traced(t *testing.T, w *Worker, cfg runspec.Config) (uint64, measure.Result) {
 	t.Helper()
 	var c contents
 	cfg.Observer = &c
@@ -80,33 +82,33 @@ func TestSameSeedSameRun(t *testing.T) {
 	}
 	worker := NewWorker()
 	for _, info := range catalog.Protocols() {
-		for name, change := range map[string]func(*Config){
-			"uniform": func(c *Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms) },
-			"per link": func(c *Config) {
+		for name, change := range map[string]func(*runspec.Config){
+			"uniform": func(c *runspec.Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms) },
+			"per link": func(c *runspec.Config) {
 				c.Network = link.Settings{Latency: link.Exponential(10 * ms), PerLink: true, Bandwidth: 50_000}
 			},
-			"upload": func(c *Config) {
+			"upload": func(c *runspec.Config) {
 				c.Network = link.Settings{Processing: link.Uniform(0, 9*ms), Uploads: &link.Uploads{Rest: 20_000}}
 				c.Faults = faults
 			},
-			"lossy": func(c *Config) {
+			"lossy": func(c *runspec.Config) {
 				c.Network = link.Settings{Latency: link.Normal(10*ms, 3*ms), Loss: .1, Duplicate: .1}
 			},
-			"datagrams": func(c *Config) {
+			"datagrams": func(c *runspec.Config) {
 				c.Network = link.Settings{Latency: link.Exponential(10 * ms), Datagrams: true}
 			},
-			"faults":      func(c *Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms); c.Faults = faults },
-			"synchronous": func(c *Config) { c.Rounds.Synchronous = true },
-			"pause in rounds": func(c *Config) {
+			"faults":      func(c *runspec.Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms); c.Faults = faults },
+			"synchronous": func(c *runspec.Config) { c.Rounds.Synchronous = true },
+			"pause in rounds": func(c *runspec.Config) {
 				c.Rounds.Synchronous = true
 				c.Faults = pause(c.Protocol.RoundLength(), 2*c.Protocol.RoundLength(), 2, 9)
 			},
 		} {
 			t.Run(info.Name+" "+name, func(t *testing.T) {
-				cfg := Config{
+				cfg := runspec.Config{
 					Graph: graph(t, topology.Random, 24, 5), Protocol: newProtocol(t, info.Name), Seed: 7,
 					Until: 3 * time.Second,
-					Messages: []Message{{Origin: 1}, {At: 40 * ms, Origin: 9, Text: `"two" \ ☂`, Relays: 2},
+					Messages: []runspec.Message{{Origin: 1}, {At: 40 * ms, Origin: 9, Text: `"two" \ ☂`, Relays: 2},
 						{At: 41 * ms, Origin: 9}},
 				}
 				if !info.SpreadsMessages() {
@@ -135,10 +137,10 @@ func TestLinksKeepTheOrder(t *testing.T) {
 	for _, kind := range []string{topology.Random, topology.Full} {
 		for _, datagrams := range []bool{false, true} {
 			o := &order{t: t, sent: map[[2]gossip.NodeID][]*gossip.Path{}}
-			run(t, Config{
+			run(t, runspec.Config{
 				Graph: graph(t, kind, 12, 3), Protocol: newProtocol(t, "flood"), Seed: 3, Observer: o,
 				Network:  link.Settings{Latency: link.Exponential(10 * ms), Datagrams: datagrams},
-				Messages: []Message{{Origin: 1, Relays: 20}, {Origin: 2, Relays: 20}},
+				Messages: []runspec.Message{{Origin: 1, Relays: 20}, {Origin: 2, Relays: 20}},
 			})
 			assert.Equal(t, datagrams, o.overtook > 0, "%s, datagrams %v", kind, datagrams)
 		}
@@ -148,12 +150,12 @@ func TestLinksKeepTheOrder(t *testing.T) {
 // TestWhatWaitsKeepsItsOrder: a pause ends at the very time at which more packets arrive.
 func TestWhatWaitsKeepsItsOrder(t *testing.T) {
 	o := &order{t: t, sent: map[[2]gossip.NodeID][]*gossip.Path{}}
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, topology.Full, 6, 3), Protocol: newProtocol(t, "flood"), Observer: o,
 		Network: link.Settings{Latency: link.Constant(10 * ms)}, Faults: pause(15*ms, 60*ms, 2, 3),
 	}
 	for k := range 10 {
-		cfg.Messages = append(cfg.Messages, Message{At: time.Duration(k) * 10 * ms, Origin: 1, Relays: 2})
+		cfg.Messages = append(cfg.Messages, runspec.Message{At: time.Duration(k) * 10 * ms, Origin: 1, Relays: 2})
 	}
 	run(t, cfg)
 	assert.Zero(t, o.overtook)
@@ -187,10 +189,10 @@ func (o *order) Observe(r trace.Record) {
 
 func TestLatencyPerLinkIsAlwaysTheSame(t *testing.T) {
 	o := &delays{}
-	run(t, Config{
+	run(t, runspec.Config{
 		Graph: graph(t, topology.Circular, 10, 3), Protocol: newProtocol(t, "dedup"), Seed: 3, Observer: o,
 		Network:  link.Settings{Latency: link.Uniform(1*ms, 100*ms), PerLink: true},
-		Messages: []Message{{Origin: 1}, {At: time.Second, Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}, {At: time.Second, Origin: 1}},
 	})
 	require.Len(t, o.first, 11,
 		"around the ring to the far side, and a relay back over each of its last links")

@@ -2,10 +2,10 @@
 //
 //	graph, _ := topology.Generate(topology.Spec{Kind: "random", N: 1_000_000, Seed: 7})
 //	protocol, _ := catalog.NewProtocol("dedup", nil)
-//	result, err := sim.Run(ctx, sim.Config{
+//	result, err := sim.Run(ctx, runspec.Config{
 //		Graph: graph, Protocol: protocol, Seed: 7,
 //		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
-//		Messages: []sim.Message{{Origin: 1}},
+//		Messages: []runspec.Message{{Origin: 1}},
 //	})
 //	coverage, _ := result.Value("coverage")
 //

@@ -4,16 +4,17 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 )
 
 // estimates measures how far the estimates of aggregation are from the true result.
 type estimates struct {
-	aggregates bool    // the protocol aggregates; otherwise no other field is set
-	truth      float64 // the true mean or median
-	ranks      Ranks   // nil unless the protocol computes a median
-	scale      float64 // the divisor of relative errors: |truth|, or the largest absolute input if truth is nearly 0
+	aggregates bool          // the protocol aggregates; otherwise no other field is set
+	truth      float64       // the true mean or median
+	ranks      measure.Ranks // nil unless the protocol computes a median
+	scale      float64       // the divisor of relative errors: |truth|, or the largest |input| if truth is nearly 0
 
 	initial initialMass // the mass that the nodes have brought; zero unless the protocol computes a mean
 	inputs  mass        // the part of that mass which counts for truth
@@ -227,7 +228,7 @@ func (e *estimates) variance(s *simulation) float64 {
 }
 
 // setEstimateMetrics sets the metrics of an aggregation.
-func (s *simulation) setEstimateMetrics(r *Result) {
+func (s *simulation) setEstimateMetrics(r *measure.Result) {
 	if !s.estimates.aggregates {
 		return
 	}

@@ -5,13 +5,15 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // TestAMeanNextToNothing: if positive and negative values cancel each other, errors are relative to the
@@ -35,7 +37,7 @@ func TestAMeanNextToNothing(t *testing.T) {
 	} {
 		for _, protocol := range []string{"averaging", "pushsum"} {
 			for _, synchronous := range []bool{false, true} {
-				cfg := Config{
+				cfg := runspec.Config{
 					Graph:    graph(t, topology.Full, len(values), 0),
 					Protocol: newProtocol(t, protocol, "jitter", "0"), Seed: 1,
 					Values: values, Error: 1e-6, Rounds: settings.Rounds{Synchronous: synchronous},
@@ -54,7 +56,7 @@ func TestAMeanNextToNothing(t *testing.T) {
 
 // TestAMeanOfNothing: if all values are 0, the mass error is that of the weights.
 func TestAMeanOfNothing(t *testing.T) {
-	r := run(t, Config{
+	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, 3, 0), Protocol: newProtocol(t, "pushsum"), Values: make([]float64, 3),
 		Error: 1e-6,
 	})
@@ -66,7 +68,7 @@ func TestAMeanOfNothing(t *testing.T) {
 func TestPositiveValuesAreJudgedByTheirMean(t *testing.T) {
 	values := make([]float64, 1000)
 	values[0] = 1
-	r := run(t, Config{
+	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, 1000, 0), Protocol: newProtocol(t, "pushsum"), Values: values,
 		Until: 1,
 	})
@@ -77,15 +79,15 @@ func TestPositiveValuesAreJudgedByTheirMean(t *testing.T) {
 // them or every packet gets lost.
 func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
 	everybody := []int{1, 2, 3, 4, 5}
-	for name, change := range map[string]func(*Config){
-		"loss": func(c *Config) { c.Network.Loss = 1 },
-		"cut": func(c *Config) {
+	for name, change := range map[string]func(*runspec.Config){
+		"loss": func(c *runspec.Config) { c.Network.Loss = 1 },
+		"cut": func(c *runspec.Config) {
 			c.Faults = fault.Timeline{{Kind: fault.Cut, Nodes: everybody, Others: everybody}}
 		},
 	} {
 		for _, protocol := range []string{"averaging", "pushsum"} {
 			for _, synchronous := range []bool{false, true} {
-				cfg := Config{
+				cfg := runspec.Config{
 					Graph: graph(t, topology.Full, 5, 0), Protocol: newProtocol(t, protocol), Error: 1e-6,
 					Rounds: settings.Rounds{Synchronous: synchronous},
 				}
@@ -101,12 +103,12 @@ func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
 // TestNoMetricIsBeyondNumbers: results are summed up and written as JSON, so they must be finite.
 func TestNoMetricIsBeyondNumbers(t *testing.T) {
 	for _, x := range []float64{math.Inf(1), math.Inf(-1), math.NaN()} {
-		var r Result
+		var r measure.Result
 		r.Set("mass_error", x)
 		_, ok := r.Value("mass_error")
 		assert.False(t, ok, "%v", x)
 	}
-	var r Result
+	var r measure.Result
 	r.Set("mass_error", math.MaxFloat64)
 	requireFigures(t, figures{"mass_error": math.MaxFloat64}, r)
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/trace"
@@ -31,7 +32,7 @@ func (s *simulation) prepareJoins() {
 		return
 	}
 
-	j.absent = nodeMask(j.newcomers, s.n)
+	j.absent = idset.Mask(j.newcomers, s.n)
 	j.listPresent()
 	for _, id := range j.newcomers {
 		s.faults.dead[id-1] = true

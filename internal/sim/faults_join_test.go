@@ -5,17 +5,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // runWithJoins makes a run, and returns its worker, so that a test can look at the nodes.
-func runWithJoins(t *testing.T, cfg Config) (*Worker, func(metric string) float64) {
+func runWithJoins(t *testing.T, cfg runspec.Config) (*Worker, func(metric string) float64) {
 	w := NewWorker()
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)

@@ -3,12 +3,13 @@ package sim
 import (
 	"time"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/spread"
 )
 
 // A part sets some metrics from the current state of a run, and changes nothing else.
-type part func(*simulation, *Result)
+type part func(*simulation, *measure.Result)
 
 // allParts returns the parts that the end of a run measures.
 func allParts() []part {
@@ -26,11 +27,11 @@ func allParts() []part {
 }
 
 // partOf returns the part that a sample must measure for a metric.
-func partOf(m Metric) part {
+func partOf(m measure.Metric) part {
 	switch {
 	case m.IsRate():
 		return (*simulation).setCounts
-	case m.isOfPlugin():
+	case m.IsOfPlugin():
 		return (*simulation).setMeasurements
 	case m.IsOfGraph():
 		return (*simulation).sampleGraphMetrics
@@ -49,7 +50,7 @@ func partOf(m Metric) part {
 }
 
 // setMetrics fills in the result at the end of the run.
-func (s *simulation) setMetrics(r *Result) {
+func (s *simulation) setMetrics(r *measure.Result) {
 	r.Seed = s.cfg.Seed
 	r.Live = s.faults.live
 	r.Time = s.inUnits(float64(s.now))
@@ -69,7 +70,7 @@ func (s *simulation) setMetrics(r *Result) {
 }
 
 // setCounts sets the metrics that count packets, bytes and events.
-func (s *simulation) setCounts(r *Result) {
+func (s *simulation) setCounts(r *measure.Result) {
 	t := &s.tally
 	r.Set("events", float64(t.events))
 	r.Set("lost", float64(t.lost))

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/spread"
 )
 
@@ -11,7 +12,7 @@ import (
 
 // setSpreadDetails sets what the request needs of the values that concern messages. numbers and accepted are the
 // results of numberMeasuredMessages.
-func (s *simulation) setSpreadDetails(r *Result, numbers []int, accepted int) {
+func (s *simulation) setSpreadDetails(r *measure.Result, numbers []int, accepted int) {
 	q := s.cfg.Request
 	if !q.NeedsDeliveries() && s.tally.details == nil {
 		return
@@ -24,7 +25,7 @@ func (s *simulation) setSpreadDetails(r *Result, numbers []int, accepted int) {
 	}
 
 	s.setCopiesOfNodes(r, held)
-	if q.Per != PerMessage {
+	if q.Per != measure.PerMessage {
 		return
 	}
 	for index, number := range numbers {
@@ -40,8 +41,8 @@ func (s *simulation) setSpreadDetails(r *Result, numbers []int, accepted int) {
 
 // listDeliveries returns the deliveries at the live nodes. It also returns, for each message, the number of deliveries
 // from peers at nodes that have crashed since.
-func (s *simulation) listDeliveries(numbers []int, accepted int) (held Deliveries, crashed []int) {
-	held = Deliveries{Messages: make([][]Delivery, accepted), Unit: s.timeUnit()}
+func (s *simulation) listDeliveries(numbers []int, accepted int) (held measure.Deliveries, crashed []int) {
+	held = measure.Deliveries{Messages: make([][]measure.Delivery, accepted), Unit: s.timeUnit()}
 	for i := range uint32(s.n) {
 		if s.audience.measures(i) && !s.faults.down(i) {
 			held.Nodes = append(held.Nodes, int(i+1))
@@ -55,7 +56,7 @@ func (s *simulation) listDeliveries(numbers []int, accepted int) (held Deliverie
 		switch {
 		case !s.isMeasured(k, numbers):
 		case t.stillHeld(k, d):
-			delivery := Delivery{Node: int(d.node + 1), Hop: int(d.hop), Delay: t.delayOf(k)}
+			delivery := measure.Delivery{Node: int(d.node + 1), Hop: int(d.hop), Delay: t.delayOf(k)}
 			held.Messages[number] = append(held.Messages[number], delivery)
 		case d.hop > 0:
 			crashed[number]++
@@ -65,7 +66,7 @@ func (s *simulation) listDeliveries(numbers []int, accepted int) (held Deliverie
 }
 
 // setCopiesOfNodes sets what the request needs of the values traffic and duplicates.
-func (s *simulation) setCopiesOfNodes(r *Result, held Deliveries) {
+func (s *simulation) setCopiesOfNodes(r *measure.Result, held measure.Deliveries) {
 	perMessage := func(count func(i int) float64) iter.Seq2[int, float64] {
 		return func(yield func(int, float64) bool) {
 			for _, id := range held.Nodes {
@@ -92,7 +93,7 @@ func (s *simulation) setCopiesOfNodes(r *Result, held Deliveries) {
 
 // measureMessage returns the metrics of Config.Messages[index] alone. held has only its deliveries, and crashed is the
 // number of its deliveries from peers at nodes that have crashed since.
-func (s *simulation) measureMessage(index int, held Deliveries, crashed int) *Result {
+func (s *simulation) measureMessage(index int, held measure.Deliveries, crashed int) *measure.Result {
 	copies := &s.tally.details.messages[index]
 	measured := spread.NewTally(1, len(held.Nodes))
 	for _, d := range held.Messages[0] {
@@ -101,7 +102,7 @@ func (s *simulation) measureMessage(index int, held Deliveries, crashed int) *Re
 	measured.AddCopies(copies.arrivedAtLive())
 	measured.AddCrashed(copies.arrivedAtDead, crashed)
 
-	r := new(Result)
+	r := new(measure.Result)
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}

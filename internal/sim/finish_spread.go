@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"time"
 
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/spread"
 )
 
@@ -11,7 +13,7 @@ import (
 
 // setCoverage sets coverage and residue for a sample. Unless Config.Among is set, it does not have to visit the
 // deliveries, and is therefore much faster than setSpreadMetrics.
-func (s *simulation) setCoverage(r *Result) {
+func (s *simulation) setCoverage(r *measure.Result) {
 	if s.cfg.Among != nil {
 		s.setSpreadMetrics(r)
 		return
@@ -29,7 +31,7 @@ func (s *simulation) setCoverage(r *Result) {
 }
 
 // setSpreadMetrics sets the metrics of the messages that were accepted after the warm-up.
-func (s *simulation) setSpreadMetrics(r *Result) {
+func (s *simulation) setSpreadMetrics(r *measure.Result) {
 	if len(s.tally.messages) == 0 {
 		return
 	}
@@ -61,7 +63,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 }
 
 // setDelayCurve adds the curve DelayCurve to the result, if the request asks for it.
-func (s *simulation) setDelayCurve(r *Result) {
+func (s *simulation) setDelayCurve(r *measure.Result) {
 	if _, hasCoverage := r.Value("coverage"); !hasCoverage || !s.cfg.Request.Delays {
 		return
 	}
@@ -75,7 +77,7 @@ func (s *simulation) setDelayCurve(r *Result) {
 	}
 
 	_, live := s.measuredAudience()
-	r.SetCurve(DelayCurve, NewDelayCurve(delays, accepted*live, s.timeUnit()))
+	r.SetCurve(measure.DelayCurve, measure.NewDelayCurve(delays, accepted*live, s.timeUnit()))
 }
 
 // notMeasured takes the place of a message's number if it is a warm-up message, or if no node accepted it.
@@ -133,9 +135,9 @@ func (t *tally) messageOf(k int) int {
 }
 
 // setChangedMetrics sets the metrics of changed texts.
-func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
+func (s *simulation) setChangedMetrics(r *measure.Result, numbers []int) {
 	t := &s.tally
-	var counts ChangedTexts
+	var counts measure.ChangedTexts
 	for k, d := range t.deliveries {
 		if !t.deliveryIsChanged[k] || numbers[t.messageOf(k)] == notMeasured {
 			continue
@@ -162,22 +164,8 @@ func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	counts.SetMetrics(r)
 }
 
-// ChangedTexts counts the deliveries at live, measured nodes, and how many of them have a changed text. A text is
-// changed if it differs from the text that the origin published.
-type ChangedTexts struct {
-	Deliveries int // all deliveries
-	Delivered  int // the deliveries that brought a changed text
-	Held       int // the deliveries whose node holds a changed text at the end of the run
-}
-
-// SetMetrics sets changed_delivered and changed_held. Without a delivery both are NaN, which Result.Set ignores.
-func (c ChangedTexts) SetMetrics(r *Result) {
-	r.Set("changed_delivered", float64(c.Delivered)/float64(c.Deliveries))
-	r.Set("changed_held", float64(c.Held)/float64(c.Deliveries))
-}
-
 // textOf returns the text of the message with the given index in Config.Messages; see Message.Text.
-func textOf(m *Message, index int) string {
+func textOf(m *runspec.Message, index int) string {
 	if m.Text != "" {
 		return m.Text
 	}

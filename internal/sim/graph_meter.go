@@ -4,26 +4,24 @@ import (
 	"context"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/peergraph"
 )
-
-// MaxUnequalViews is the most live nodes with full views whose graph is measured while some of them lack a live peer.
-// Such a graph must store nearly all pairs of nodes.
-const MaxUnequalViews = 5000
 
 // graphMeter reads the PeerGraph of a simulation, and keeps the last sample of its metrics.
 type graphMeter struct {
 	sim *simulation
 	ctx context.Context // the context of the run; one measurement can take many seconds
 
-	sample  *Result    // the metrics of the last sample; nil before the first
-	sampled *PeerGraph // the graph of that sample
-	applied int        // faults.applied at that sample
+	sample  *measure.Result  // the metrics of the last sample; nil before the first
+	sampled *peergraph.Graph // the graph of that sample
+	applied int              // faults.applied at that sample
 }
 
 func (m *graphMeter) prepare(ctx context.Context, s *simulation) { *m = graphMeter{sim: s, ctx: ctx} }
 
 // setGraphMetrics sets the metrics of the graph at the end of the run.
-func (s *simulation) setGraphMetrics(r *Result) {
+func (s *simulation) setGraphMetrics(r *measure.Result) {
 	switch {
 	case !s.cfg.MeasuresGraph():
 	case s.graph.sample != nil && !s.cfg.Protocol.HasOverlay(): // the samples have all metrics that the end needs
@@ -35,30 +33,30 @@ func (s *simulation) setGraphMetrics(r *Result) {
 
 // sampleGraphMetrics sets the requested metrics of the graph. It computes them only if the graph has changed since the
 // last sample.
-func (s *simulation) sampleGraphMetrics(r *Result) {
+func (s *simulation) sampleGraphMetrics(r *measure.Result) {
 	m := &s.graph
-	wanted := s.cfg.requestedGraphMetrics()
+	wanted := s.cfg.RequestedGraphMetrics()
 	hasSameFaults := m.sample != nil && m.applied == s.faults.applied
 	if hasSameFaults && !s.members.on { // only faults change the graph of static peers
-		r.copyMetrics(wanted, m.sample)
+		r.CopyMetrics(wanted, m.sample)
 		return
 	}
 
 	g := m.read()
-	if !hasSameFaults || !g.hasSameLinks(m.sampled) {
-		sample, err := g.measure(m.ctx, wanted, s.cfg.Among)
+	if !hasSameFaults || !g.HasSameLinks(m.sampled) {
+		sample, err := g.Measure(m.ctx, wanted, s.cfg.Among)
 		if err != nil {
 			return // the run checks its context
 		}
 		m.sample, m.sampled = sample, g
 		m.applied = s.faults.applied
 	}
-	r.copyMetrics(wanted, m.sample)
+	r.CopyMetrics(wanted, m.sample)
 }
 
 // read returns the current graph. It returns a graph without nodes, which has no metrics, instead of one that exceeds
 // MaxUnequalViews.
-func (m *graphMeter) read() *PeerGraph {
+func (m *graphMeter) read() *peergraph.Graph {
 	s := m.sim
 	applied := s.cfg.Faults[:s.faults.applied]
 	live := make([]int, 0, s.faults.live)
@@ -69,17 +67,17 @@ func (m *graphMeter) read() *PeerGraph {
 	}
 
 	if !s.members.on && s.peers.isComplete {
-		return completePeerGraph(live, 0, applied) // static peers have no metric dead_links
+		return peergraph.Complete(live, 0, applied) // static peers have no metric dead_links
 	}
 	if s.members.on && !s.cfg.Protocol.HasOverlay() {
 		if deadLinks, isComplete := m.checkFullViews(live); isComplete {
-			return completePeerGraph(live, deadLinks, applied)
+			return peergraph.Complete(live, deadLinks, applied)
 		}
-		if len(live) > MaxUnequalViews {
+		if len(live) > peergraph.MaxUnequalViews {
 			live = nil
 		}
 	}
-	return NewPeerGraph(live, m.peerReader(), applied)
+	return peergraph.New(live, m.peerReader(), applied)
 }
 
 // peerReader returns a function that lists the IDs of a node's peers. Once the run is canceled, it lists none.

@@ -4,39 +4,41 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
 	"time"
 
+	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/peergraph"
+	"gossip/internal/model/runspec"
+	"gossip/topology"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/internal/model/fault"
-	"gossip/topology"
 )
 
 // MeasurePeers returns all metrics of the graph of some live nodes. peers has the IDs of their peers, by ID.
-func MeasurePeers(t *testing.T, peers map[int][]int, applied fault.Timeline) Result {
-	g := NewPeerGraph(slices.Sorted(maps.Keys(peers)), func(id int) []int { return peers[id] }, applied)
-	r, err := g.measure(t.Context(), Metrics(), nil)
+func MeasurePeers(t *testing.T, peers map[int][]int, applied fault.Timeline) measure.Result {
+	g := peergraph.New(slices.Sorted(maps.Keys(peers)), func(id int) []int { return peers[id] }, applied)
+	r, err := g.Measure(t.Context(), measure.Metrics(), nil)
 	require.NoError(t, err)
 	return *r
 }
 
 // requestFor returns a request for the metrics with some names.
-func requestFor(per Per, names ...string) Request {
-	q := Request{Per: per}
+func requestFor(per measure.Per, names ...string) measure.Request {
+	q := measure.Request{Per: per}
 	for _, name := range names {
-		m, _ := LookupMetric(name)
+		m, _ := measure.LookupMetric(name)
 		q.Metrics = append(q.Metrics, m)
 	}
 	return q
 }
 
 // runForFigures runs with a request for the metrics of want, and compares their values.
-func runForFigures(t *testing.T, want figures, cfg Config) {
+func runForFigures(t *testing.T, want figures, cfg runspec.Config) {
 	t.Helper()
 	cfg.Request = requestFor("", slices.Collect(maps.Keys(want))...)
 	requireFigures(t, want, run(t, cfg))
@@ -113,7 +115,7 @@ func TestGraphMetricsAgreeWithTheDescription(t *testing.T) {
 		runForFigures(t, figures{
 			"degree": d.Degree.Mean, "degree_max": float64(d.Degree.Max), "clustering": d.Clustering.Value,
 			"path_length": d.MeanPathLength.Value,
-		}, Config{Graph: g, Protocol: newProtocol(t, "dedup")})
+		}, runspec.Config{Graph: g, Protocol: newProtocol(t, "dedup")})
 	}
 }
 
@@ -131,9 +133,10 @@ func TestACompleteGraphMeasuresLikeOneThatStoresItsLinks(t *testing.T) {
 		cfg := withFaults(t, nil, "full", n, seed, chosen...)
 
 		live := []int{1, 2, 3, 5, 6, 7, 8, 10, 11}
-		stored, err := NewPeerGraph(live, cfg.Graph.NeighborIDs, cfg.Faults).measure(t.Context(), Metrics(), nil)
+		stored, err := peergraph.New(live, cfg.Graph.NeighborIDs, cfg.Faults).Measure(t.Context(), measure.Metrics(),
+			nil)
 		require.NoError(t, err)
-		implicit, err := completePeerGraph(live, 3*len(live), cfg.Faults).measure(t.Context(), Metrics(), nil)
+		implicit, err := peergraph.Complete(live, 3*len(live), cfg.Faults).Measure(t.Context(), measure.Metrics(), nil)
 		require.NoError(t, err)
 		require.Equal(t, stored, implicit, "%q, seed %d", chosen, seed)
 	}
@@ -142,7 +145,8 @@ func TestACompleteGraphMeasuresLikeOneThatStoresItsLinks(t *testing.T) {
 func TestACompleteGraphOfAMillionNodes(t *testing.T) {
 	const n = 1_000_000
 	cfg := withFaults(t, nil, "full", n, 1, "cut 1..1000 -> 1001..3000", "partition 500001..600000")
-	r, err := completePeerGraph(slices.Collect(cfg.Graph.IDs()), 0, cfg.Faults).measure(t.Context(), Metrics(), nil)
+	r, err := peergraph.Complete(slices.Collect(cfg.Graph.IDs()), 0, cfg.Faults).Measure(t.Context(), measure.Metrics(),
+		nil)
 	require.NoError(t, err)
 	requireFigures(t, figures{
 		"degree": n - 1, "in_degree_sd": 0, "components": 2, "largest_component": 0.9,
@@ -154,8 +158,8 @@ func TestOnlyRequestedGraphMetricsAreMeasured(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "circular", 5, 1)
 	assert.False(t, cfg.MeasuresGraph())
 
-	r, err := NewPeerGraph([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil).
-		measure(t.Context(), requestFor("", "components").Metrics, nil)
+	r, err := peergraph.New([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil).
+		Measure(t.Context(), requestFor("", "components").Metrics, nil)
 	require.NoError(t, err)
 	requireFigures(t, figures{
 		"components": 1, "clustering": noValue, "path_length": noValue, "one_sided": noValue, "degree": noValue,
@@ -170,10 +174,10 @@ func TestOnlyRequestedGraphMetricsAreMeasured(t *testing.T) {
 
 func TestRowsOfDegrees(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 5, 1, "crash 4")
-	cfg.Request, cfg.Among = requestFor(PerNode, "degree", "in_degree"), []int{2, 3, 4, 5}
+	cfg.Request, cfg.Among = requestFor(measure.PerNode, "degree", "in_degree"), []int{2, 3, 4, 5}
 	r := run(t, cfg)
-	want := Column{{2, 2}, {3, 1}, {5, 0}}
-	assert.Equal(t, Rows{"degree": want, "in_degree": want}, r.Rows)
+	want := measure.Column{{ID: 2, Value: 2}, {ID: 3, Value: 1}, {ID: 5, Value: 0}}
+	assert.Equal(t, measure.Rows{"degree": want, "in_degree": want}, r.Rows)
 	requireFigures(t, figures{"degree": 1}, r)
 
 	cfg.Among = []int{2}
@@ -182,7 +186,7 @@ func TestRowsOfDegrees(t *testing.T) {
 
 func TestGraphMetricsOverTime(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 5, 1, "crash 3 at 1s for 2s", "partition 1 at 2s for 2s")
-	cfg.Request = requestFor(PerTime, "components")
+	cfg.Request = requestFor(measure.PerTime, "components")
 	curve := run(t, cfg).Series["components"]
 	for at, want := range map[float64]float64{0.5: 1, 1.5: 2, 2.5: 3, 3.5: 2, 4.5: 1} {
 		assert.Equal(t, want, curve.At(at), "at %v s", at)
@@ -191,7 +195,7 @@ func TestGraphMetricsOverTime(t *testing.T) {
 
 func TestASampleOfAnOverlayIsTheResultOfAShorterRun(t *testing.T) {
 	cfg := withFaults(t, over(t, "sampling", "", "size=4"), "circular", 30, 1, "crash 20% at 1500ms")
-	cfg.Request = requestFor(PerTime, "clustering", "path_length", "in_degree_max", "dead_links")
+	cfg.Request = requestFor(measure.PerTime, "clustering", "path_length", "in_degree_max", "dead_links")
 	cfg.Until = 5 * time.Second
 	series := run(t, cfg).Series
 
@@ -208,13 +212,13 @@ func TestASampleOfAnOverlayIsTheResultOfAShorterRun(t *testing.T) {
 func TestAnUnchangedGraphIsMeasuredOnce(t *testing.T) {
 	for _, membership := range []string{"static", "swim"} {
 		cfg := withFaults(t, over(t, membership, "dedup", ""), "circular", 8, 1)
-		cfg.Request = requestFor(PerTime, "path_length")
+		cfg.Request = requestFor(measure.PerTime, "path_length")
 		w := NewWorker()
 		_, err := w.Run(t.Context(), cfg)
 		require.NoError(t, err)
 
 		last := w.sim.graph.sample
-		w.sim.sampleGraphMetrics(new(Result))
+		w.sim.sampleGraphMetrics(new(measure.Result))
 		assert.Same(t, last, w.sim.graph.sample, membership)
 	}
 }
@@ -222,11 +226,9 @@ func TestAnUnchangedGraphIsMeasuredOnce(t *testing.T) {
 func TestACanceledMeasurementFails(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	cfg := Config{Graph: graph(t, "line", 3, 1), Protocol: newProtocol(t, "dedup"), Request: requestFor("", "degree")}
-	g := NewPeerGraph([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil)
-	assert.ErrorIs(t, g.SetMetrics(ctx, new(Result), cfg), context.Canceled)
-}
-
-func TestTheDeviationOfLargeCountsIsExact(t *testing.T) {
-	assert.Equal(t, math.Sqrt(2)/3, deviationOfCounts([]int{1e9, 1e9, 1e9 + 1}))
+	cfg := runspec.Config{
+		Graph: graph(t, "line", 3, 1), Protocol: newProtocol(t, "dedup"), Request: requestFor("", "degree"),
+	}
+	g := peergraph.New([]int{1, 2, 3}, cfg.Graph.NeighborIDs, nil)
+	assert.ErrorIs(t, g.SetMetrics(ctx, new(measure.Result), cfg), context.Canceled)
 }

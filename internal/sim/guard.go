@@ -11,6 +11,8 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
@@ -43,7 +45,7 @@ type mistake struct{ err error }
 var maxCallTime = 10 * time.Second
 
 // runGuarded calls run with a guard. After an error the simulation must not be used again.
-func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() error) error {
+func (s *simulation) runGuarded(ctx context.Context, cfg runspec.Config, run func() error) error {
 	info, membership := cfg.Protocol.Info(), cfg.Protocol.Membership()
 
 	// The limit on work grows with the nodes, and with the cost of spreading each message or write.
@@ -80,8 +82,9 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 }
 
 // runAndCheck makes a run with a guard, and then calls check, which is still under that guard.
-func (s *simulation) runAndCheck(ctx context.Context, cfg Config, check func(Result) error) (Result, error) {
-	var r Result
+func (s *simulation) runAndCheck(ctx context.Context, cfg runspec.Config,
+	check func(measure.Result) error) (measure.Result, error) {
+	var r measure.Result
 	err := s.runGuarded(ctx, cfg, func() (err error) {
 		r, err = s.run(ctx, cfg)
 		if err != nil {
@@ -90,7 +93,7 @@ func (s *simulation) runAndCheck(ctx context.Context, cfg Config, check func(Res
 		return check(r)
 	})
 	if err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 	return r, nil
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
@@ -15,8 +16,8 @@ type memberGuard struct {
 	sim  *simulation
 	name string // the name of the membership
 
-	stride int     // every stride-th node is watched
-	known  []idSet // the nodes whose addresses each watched node would have as a real node
+	stride int         // every stride-th node is watched
+	known  []idset.Set // the nodes whose addresses each watched node would have as a real node
 
 	named  []gossip.NodeID // the buffer of noteNamed
 	others []gossip.Action // the buffer of checkStep
@@ -55,7 +56,7 @@ func newMemberGuard(s *simulation) *memberGuard {
 		sim:    s,
 		name:   cfg.Protocol.Membership().Name,
 		stride: (s.n + maxWatchedNodes - 1) / maxWatchedNodes,
-		known:  make([]idSet, maxWatchedNodes),
+		known:  make([]idset.Set, maxWatchedNodes),
 	}
 
 	// If packets can be lost, reordered or held up, one-sided links are a result, which the metric one_sided reports.
@@ -74,7 +75,7 @@ func (g *memberGuard) errorf(format string, args ...any) *problem.Error {
 }
 
 // knownTo returns the nodes whose addresses a node has learned, or nil if that node is not watched.
-func (g *memberGuard) knownTo(id gossip.NodeID) *idSet {
+func (g *memberGuard) knownTo(id gossip.NodeID) *idset.Set {
 	i := int(id - 1)
 	if i%g.stride != 0 {
 		return nil
@@ -85,7 +86,7 @@ func (g *memberGuard) knownTo(id gossip.NodeID) *idSet {
 // hasAddress reports whether a node would have the address of another. It is true for a node that is not watched.
 func (g *memberGuard) hasAddress(node, other gossip.NodeID) bool {
 	known := g.knownTo(node)
-	return known == nil || node == other || known.has(int(other))
+	return known == nil || node == other || known.Has(int(other))
 }
 
 // noteContacts records the first contacts of a node that starts.
@@ -95,7 +96,7 @@ func (g *memberGuard) noteContacts(id gossip.NodeID, contacts gossip.Peers) {
 		return
 	}
 	for k := range contacts.Len() {
-		known.add(int(contacts.At(k)))
+		known.Add(int(contacts.At(k)))
 	}
 }
 
@@ -170,8 +171,8 @@ func (g *memberGuard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) erro
 }
 
 // noteNamed adds to known the nodes whose addresses a packet brings. It refuses a body that a real node would refuse.
-func (g *memberGuard) noteNamed(known *idSet, from gossip.NodeID, p *gossip.Packet) error {
-	known.add(int(from))
+func (g *memberGuard) noteNamed(known *idset.Set, from gossip.NodeID, p *gossip.Packet) error {
+	known.Add(int(from))
 	if p.Kind.AppendIDs == nil {
 		return nil
 	}
@@ -183,7 +184,7 @@ func (g *memberGuard) noteNamed(known *idSet, from gossip.NodeID, p *gossip.Pack
 				p.Kind, id).WithHint("use 0 for no node, and another type than protocol.NodeID for other numbers")}
 		}
 		if g.hasAddress(from, id) {
-			known.add(int(id))
+			known.Add(int(id))
 		}
 	}
 	return nil

@@ -6,17 +6,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // viewer is a user's membership. Its view begins with its first contacts, and it has a cycle in each second.
@@ -88,7 +89,7 @@ func (b callingBody) AppendText(text []byte) ([]byte, error) {
 func (*callingBody) UnmarshalText([]byte) error { return nil }
 
 // over returns a run of one message on a line of five nodes, with a protocol over the membership.
-func (v viewer) over(t *testing.T, info gossip.ProtocolInfo, faults ...string) Config {
+func (v viewer) over(t *testing.T, info gossip.ProtocolInfo, faults ...string) runspec.Config {
 	trials.Clear()
 	row, err := declare.AddedMembership(protocol.Protocol{
 		Name: "mine", Periodic: v.isPeriodic,
@@ -103,7 +104,7 @@ func (v viewer) over(t *testing.T, info gossip.ProtocolInfo, faults ...string) C
 	})
 	require.NoError(t, err)
 
-	cfg := Config{Seed: 1, Messages: []Message{{Origin: 1, At: time.Second}}}
+	cfg := runspec.Config{Seed: 1, Messages: []runspec.Message{{Origin: 1, At: time.Second}}}
 	cfg.Network.Latency = link.Uniform(5*time.Millisecond, 20*time.Millisecond)
 	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: info, Membership: row})
 	require.NoError(t, err)
@@ -254,7 +255,7 @@ func TestAllProtocolsRunOverMutualViews(t *testing.T) {
 	for _, name := range []string{"flood", "dedup", "plumtree", "gossipsub", "inv", "hybrid"} {
 		r, err := Run(t.Context(), viewer{}.over(t, protocolNamed(t, name)))
 		require.NoError(t, err, name)
-		assert.Equal(t, 1.0, r.valueOrNaN("coverage"), name)
+		assert.Equal(t, 1.0, r.ValueOrNaN("coverage"), name)
 	}
 }
 
@@ -262,8 +263,8 @@ func TestPartsSpreadOverAMembership(t *testing.T) {
 	c := coder{count: 6, needed: 3}
 	r, err := Run(t.Context(), viewer{}.over(t, c.config(t).Protocol.Info()))
 	require.NoError(t, err)
-	assert.Equal(t, 1.0, r.valueOrNaN("coverage"))
-	assert.Equal(t, 6.0*4, r.valueOrNaN("payload_messages"), "each part crosses each link once")
+	assert.Equal(t, 1.0, r.ValueOrNaN("coverage"))
+	assert.Equal(t, 6.0*4, r.ValueOrNaN("payload_messages"), "each part crosses each link once")
 
 	c.deliver = func(e protocol.Env, parts []protocol.Part) { e.Deliver(parts[0]) }
 	_, err = Run(t.Context(), viewer{}.over(t, c.config(t).Protocol.Info()))
@@ -274,5 +275,5 @@ func TestAProtocolCatchesUpWithAPeerThatStayedInTheView(t *testing.T) {
 	greeter := inEachCycle(func(v *viewer, e protocol.Env) { v.sendToView(e, hello) })
 	r, err := Run(t.Context(), greeter.over(t, protocolNamed(t, "dedup"), "partition 4,5 at 500ms for 2s"))
 	require.NoError(t, err)
-	assert.Equal(t, 1.0, r.valueOrNaN("coverage"))
+	assert.Equal(t, 1.0, r.ValueOrNaN("coverage"))
 }

@@ -8,17 +8,19 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/declare"
 	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // scripted is a user's protocol. It floods unless it has a function for deliveries.
@@ -68,7 +70,8 @@ func (s scripted) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 }
 
 func (s scripted) TimerFired(e protocol.Env, _ protocol.Timer) { s.fired(e) }
-func (s scripted) Active(protocol.Env) bool                    { return s.isActive }
+
+func (s scripted) Active(protocol.Env) bool { return s.isActive }
 
 var (
 	numberKind = &protocol.Kind{Name: "number", Body: 0.0}
@@ -77,12 +80,12 @@ var (
 )
 
 // run spreads one message along a line of five nodes.
-func (s scripted) run(t *testing.T) (Result, error) {
-	return s.runWith(t, Config{Messages: []Message{{Origin: 1}}})
+func (s scripted) run(t *testing.T) (measure.Result, error) {
+	return s.runWith(t, runspec.Config{Messages: []runspec.Message{{Origin: 1}}})
 }
 
 // runWith makes a run on a line of five nodes.
-func (s scripted) runWith(t *testing.T, cfg Config) (Result, error) {
+func (s scripted) runWith(t *testing.T, cfg runspec.Config) (measure.Result, error) {
 	trials.Clear()
 	row, err := declare.Added(protocol.Protocol{
 		Name: "mine", Kinds: []*protocol.Kind{numberKind, wordKind, listKind},
@@ -156,15 +159,17 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		"type int, but Kind.Body has the type float64": sending(protocol.Packet{Kind: numberKind, Body: 1}),
 		"the wire: json: unsupported value: NaN":       sending(protocol.Packet{Kind: numberKind, Body: math.NaN()}),
 		`the wire: "\xff" arrives as`:                  sending(protocol.Packet{Kind: wordKind, Body: "\xff"}),
-		"no message can have the key":                  sending(protocol.Packet{Kind: listKind, Notices: []protocol.Notice{{}}}),
-		"shares state between nodes":                   sharing,
-		"changes a packet of kind list after it was":   reusing,
-		"is not deterministic":                         unstable,
-		"runs would end too early":                     neverActive,
-		"its nodes still are Active":                   alwaysActive,
-		"its nodes still send packets or set timers":   echo,
-		"never lets time pass":                         ticking(0),
-		"its packets or timers multiply":               {duplicate: protocol.Env.Flood},
+		"no message can have the key": sending(protocol.Packet{
+			Kind: listKind, Notices: []protocol.Notice{{}},
+		}),
+		"shares state between nodes":                 sharing,
+		"changes a packet of kind list after it was": reusing,
+		"is not deterministic":                       unstable,
+		"runs would end too early":                   neverActive,
+		"its nodes still are Active":                 alwaysActive,
+		"its nodes still send packets or set timers": echo,
+		"never lets time pass":                       ticking(0),
+		"its packets or timers multiply":             {duplicate: protocol.Env.Flood},
 	} {
 		_, err := s.run(t)
 		assert.ErrorContains(t, err, want)
@@ -187,11 +192,12 @@ func TestGlobalVariablesAreNamed(t *testing.T) {
 	starts := 0.0
 	for name, s := range map[string]scripted{
 		"a metric reads what each run resets": {start: draw, measure: func(protocol.Env) float64 { return drawn[1] }},
-		"a node reads what each run resets": {start: draw, delivered: func(e protocol.Env, from protocol.NodeID, i int) {
-			if drawn[e.ID()] > 0.3 {
-				e.Flood(from, i)
-			}
-		}},
+		"a node reads what each run resets": {start: draw,
+			delivered: func(e protocol.Env, from protocol.NodeID, i int) {
+				if drawn[e.ID()] > 0.3 {
+					e.Flood(from, i)
+				}
+			}},
 		"a metric reads a set": {
 			start:   func(e protocol.Env) { started[e.ID()] = true },
 			measure: func(protocol.Env) float64 { return float64(len(started)) },
@@ -220,7 +226,7 @@ func TestARunWithoutMessagesLastsUntilItsLimit(t *testing.T) {
 
 	for _, s.isEndless = range []bool{false, true} {
 		for _, synchronous := range []bool{false, true} {
-			cfg := Config{Until: 30 * time.Second}
+			cfg := runspec.Config{Until: 30 * time.Second}
 			cfg.Rounds.Synchronous = synchronous
 			r, err := s.runWith(t, cfg)
 			require.NoError(t, err)

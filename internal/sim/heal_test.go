@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -72,7 +73,7 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 
 // componentsOverTime repeats a run, and counts the components of all views of its last minute. A view that
 // is a new random sample in each cycle cannot always include the few members that cuts leave to a node.
-func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
+func componentsOverTime(t *testing.T, w *sim.Worker, cfg runspec.Config) float64 {
 	views := make(map[int][]int)
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if id := int(r.Node); r.Kind == trace.ViewChanged && r.At >= cfg.Until-spreadingTime {

@@ -1,15 +1,11 @@
 package sim
 
 import (
-	"iter"
-	"time"
-
 	"gossip/internal/core/dataset"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
-
-// DefaultLearningCycles is the length of a run of a protocol that learns, if Config.Until is 0.
-const DefaultLearningCycles = 100
 
 // learning distributes the data among the nodes of a protocol that learns.
 type learning struct {
@@ -18,22 +14,11 @@ type learning struct {
 	cycles int          // the number of cycles that are over
 }
 
-func (l *learning) prepare(cfg Config) {
+func (l *learning) prepare(cfg runspec.Config) {
 	*l = learning{on: cfg.Protocol.Info().Learns()}
 	if l.on {
 		l.deal = cfg.Dataset().Deal(cfg.Graph.Len(), cfg.Protocol.ClassSkew(), cfg.Seed)
 	}
-}
-
-// Dataset returns what the nodes learn from; nil if the protocol does not learn.
-func (c Config) Dataset() *dataset.Set {
-	switch {
-	case !c.Protocol.Info().Learns():
-		return nil
-	case c.Data == nil:
-		return dataset.Synthetic()
-	}
-	return c.Data
 }
 
 // shareOf returns the examples of the node at index i; nil unless the protocol learns.
@@ -54,29 +39,9 @@ func (l *learning) endCycle(s *simulation) {
 }
 
 // setLearningMetrics sets the metrics of the current test errors.
-func (s *simulation) setLearningMetrics(r *Result) {
+func (s *simulation) setLearningMetrics(r *measure.Result) {
 	if s.learning.on {
 		r.SetTestErrors(s.cfg.Request, s.valuesOf(func(i int) (float64, bool) { return s.nodes[i].TestError() }))
-	}
-}
-
-// SetTestErrors sets the metrics of the current test errors. nodes is as for SetNodeValue.
-func (r *Result) SetTestErrors(q Request, nodes iter.Seq2[int, float64]) {
-	var testErrors []float64
-	for _, value := range nodes {
-		testErrors = append(testErrors, value)
-	}
-	r.Set("test_error", meanOf(testErrors))
-	r.Set("test_error_max", statistic("max").of(testErrors, len(testErrors)))
-	r.SetNodeValue(q, "test_error", nodes)
-}
-
-// SetEarlyTestError sets test_error_10 from the curve of test_error. unit is the unit of the curve's times.
-func (r *Result) SetEarlyTestError(cycle, unit time.Duration) {
-	const earlyCycles = 10
-	curve := r.Series["test_error"]
-	if early := float64(earlyCycles*cycle) / float64(unit); early <= curve.End() {
-		r.Set("test_error_10", curve.At(early))
 	}
 }
 

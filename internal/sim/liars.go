@@ -6,11 +6,9 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 )
-
-// LiarRounds limits an aggregation in which Byzantine nodes keep the estimates from settling on the true result. Such a
-// run ends LiarRounds rounds after the last fault. The limit applies only if Config.Until is 0.
-const LiarRounds = 100
 
 // liars says which nodes lie.
 type liars struct {
@@ -20,8 +18,8 @@ type liars struct {
 	current gossip.PeerList // the IDs of the nodes that currently lie
 }
 
-func (l *liars) prepare(cfg Config) {
-	all := cfg.faultsInTime().Lies()
+func (l *liars) prepare(cfg runspec.Config) {
+	all := cfg.FaultsInTime().Lies()
 	*l = liars{all: all, ever: all.Byzantine()}
 }
 
@@ -39,9 +37,6 @@ func (l *liars) has(id gossip.NodeID) bool {
 	return found
 }
 
-// MeasuresLiars reports whether the result has the metrics of liars.
-func (c Config) MeasuresLiars() bool { return c.CountLiars || len(c.Faults.Lies()) > 0 }
-
 // claim returns the value that the node with index i reports under the given lies. The default is its true input.
 func (s *simulation) claim(lies fault.Timeline, i int) float64 {
 	if value, found := lies.Claim(i + 1); found {
@@ -58,7 +53,7 @@ func (e *estimates) isDisturbedTooLong(s *simulation) bool {
 		return false
 	}
 	lastFault := int64(faults[len(faults)-1].At)
-	if s.now < lastFault+LiarRounds*e.roundLength {
+	if s.now < lastFault+runspec.LiarRounds*e.roundLength {
 		return false
 	}
 
@@ -70,7 +65,7 @@ func (e *estimates) isDisturbedTooLong(s *simulation) bool {
 
 // setLiarPull sets liar_pull: the mean error of the honest nodes, as a fraction of the mean error of the liars' claims.
 // It sets nothing if the liars claim the true result on average.
-func (e *estimates) setLiarPull(s *simulation, r *Result) {
+func (e *estimates) setLiarPull(s *simulation, r *measure.Result) {
 	var claims float64
 	for _, id := range s.liars.ever {
 		claims += s.claim(s.liars.all, id-1)

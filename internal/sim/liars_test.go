@@ -5,21 +5,23 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
 )
 
 // amongLiars returns a run without messages on a complete graph.
-func amongLiars(t *testing.T, protocol *gossip.Protocol, n int, faults string) Config {
+func amongLiars(t *testing.T, protocol *gossip.Protocol, n int, faults string) runspec.Config {
 	cfg := withFaults(t, protocol, topology.Full, n, 1, strings.Split(faults, ";")...)
 	cfg.Messages, cfg.ThroughWire = nil, true
 	return cfg
 }
 
-func valueOf(r Result, metric string) float64 {
+func valueOf(r measure.Result, metric string) float64 {
 	value, _ := r.Value(metric)
 	return value
 }
@@ -41,7 +43,7 @@ func TestOneLiarTakesAMeanToItsClaim(t *testing.T) {
 func TestRunsWithLiarsEnd(t *testing.T) {
 	r := run(t, amongLiars(t, newProtocol(t, "averaging"), 10, "lie 1,2 from 1s"))
 	assert.Equal(t, trace.Expired, r.End, "the estimates keep moving between the two claims")
-	requireFigures(t, figures{"rounds": 10 + LiarRounds}, r)
+	requireFigures(t, figures{"rounds": 10 + runspec.LiarRounds}, r)
 
 	cfg := amongLiars(t, newProtocol(t, "averaging"), 10, "lie 1 with 1000 to 500ms")
 	cfg.Error = 1e-6
@@ -61,7 +63,7 @@ func TestMedianResistsAFewLiars(t *testing.T) {
 }
 
 func TestRanks(t *testing.T) {
-	ranks := Ranks{1, 2, 2, 4, 8, 100}
+	ranks := measure.Ranks{1, 2, 2, 4, 8, 100}
 	assert.Equal(t, 3.0, ranks.Median())
 	for value, want := range map[float64]float64{0: 0.5, 1: 2.0 / 6, 2: 0, 4: 0, 8: 1.0 / 6, 101: 0.5} {
 		assert.InDelta(t, want, ranks.Offset(value), 1e-12, value)

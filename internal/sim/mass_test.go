@@ -6,18 +6,20 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // runAndBalanceMass makes a run, and checks that the losses, duplicates, crashes and restarts in its trace explain all
 // of its mass_error. The inputs must be the IDs, and each node must start with the weight 1.
-func runAndBalanceMass(t *testing.T, cfg Config) Result {
+func runAndBalanceMass(t *testing.T, cfg runspec.Config) measure.Result {
 	t.Helper()
 	w := NewWorker()
 	other := cfg.Observer
@@ -50,8 +52,8 @@ func runAndBalanceMass(t *testing.T, cfg Config) Result {
 }
 
 // inRounds returns a synchronous aggregation on a complete graph.
-func inRounds(t *testing.T, n int, protocol string, params ...string) Config {
-	return Config{
+func inRounds(t *testing.T, n int, protocol string, params ...string) runspec.Config {
+	return runspec.Config{
 		Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, protocol, params...), Seed: 1,
 		Rounds: settings.Rounds{Synchronous: true}, Error: settings.DefaultError,
 	}

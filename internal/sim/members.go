@@ -5,8 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/detection"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
@@ -15,16 +19,16 @@ import (
 type members struct {
 	on        bool
 	failed    []linkEnd // the links that have failed in this step, of which the sender has not been told yet
-	detection Detection
+	detection detection.Meter
 	nextCheck int64 // when to check next whether the run is over, in ns
 
 	guard *memberGuard // nil unless the membership is a user's
 
 	failedProbes int // the number of failed probes of members in Config.Among
 
-	staysImpaired bool  // the run has a cut, a loss or a lag that never ends
-	canRecover    bool  // the faults end; see LastFaultEnd
-	accused       idSet // the members that any node has ever listed as suspect, as dead or as left
+	staysImpaired bool      // the run has a cut, a loss or a lag that never ends
+	canRecover    bool      // the faults end; see LastFaultEnd
+	accused       idset.Set // the members that any node has ever listed as suspect, as dead or as left
 
 	idle       packetCount // the membership packets at the end of the settle time
 	idleLength int64       // the time that idle covers, in ns
@@ -35,7 +39,7 @@ type members struct {
 // mechanism is still at work; see membersAreDone.
 const maxIdlePeriods = 100
 
-func newMembers(cfg Config) members {
+func newMembers(cfg runspec.Config) members {
 	if !cfg.Protocol.HasMembership() {
 		return members{}
 	}
@@ -48,7 +52,7 @@ func newMembers(cfg Config) members {
 	_, canRecover := cfg.Faults.LastEnd()
 	return members{
 		on:            true,
-		detection:     NewDetection(cfg),
+		detection:     detection.NewMeter(cfg),
 		nextCheck:     int64(cfg.Protocol.Period()),
 		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(forever), impairs),
 		canRecover:    canRecover,
@@ -106,9 +110,9 @@ func (f *faults) linksOfMembers(b linkBreaks) (up []linkEnd) {
 func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	at := time.Duration(s.now)
 	if a.State != gossip.Alive {
-		s.members.accused.add(int(a.Peer))
+		s.members.accused.Add(int(a.Peer))
 	}
-	s.members.detection.Noticed(Opinion{
+	s.members.detection.Noticed(detection.Opinion{
 		At:     at,
 		Node:   int(i + 1),
 		Member: int(a.Peer),
@@ -171,7 +175,7 @@ func (s *simulation) membersAreDone() bool {
 	period := int64(s.cfg.Protocol.Period())
 	s.members.nextCheck = s.now + period
 
-	if s.cfg.EndsAtPoolDeath && s.members.detection.hasPoolDeath() {
+	if s.cfg.EndsAtPoolDeath && s.members.detection.HasPoolDeath() {
 		return true
 	}
 	if s.cfg.Until > 0 || s.hasPendingInput() || s.worksInCycles() {
@@ -269,12 +273,12 @@ func (s *simulation) hasRecovered() bool {
 	if fullView || len(s.faults.active) > 0 {
 		return true
 	}
-	components, _ := s.graph.read().components()
+	components, _ := s.graph.read().Components()
 	return components == 1
 }
 
 // setMemberRates sets the metrics of the membership that are per node and time.
-func (s *simulation) setMemberRates(r *Result) {
+func (s *simulation) setMemberRates(r *measure.Result) {
 	lived := s.cfg.NodeTime(s.cfg.Faults[:s.faults.applied], time.Duration(s.now)) // in ns, summed over the nodes
 	if !s.cfg.Protocol.Membership().IsAdded {
 		s.members.detection.SetRate(r, lived)
@@ -290,15 +294,15 @@ func (s *simulation) setMemberRates(r *Result) {
 	r.Set("member_bytes", float64(s.tally.membership.bytes)/nodePeriods)
 	r.Set("member_bandwidth", float64(s.tally.membership.systemBytes)/nodeSeconds)
 
-	idlePeriods := float64(s.cfg.measuredNodes()) * float64(s.members.idleLength) / period
-	idleSeconds := float64(s.cfg.measuredNodes()) * time.Duration(s.members.idleLength).Seconds()
+	idlePeriods := float64(s.cfg.MeasuredNodes()) * float64(s.members.idleLength) / period
+	idleSeconds := float64(s.cfg.MeasuredNodes()) * time.Duration(s.members.idleLength).Seconds()
 	r.Set("member_idle_load", float64(s.members.idle.packets)/idlePeriods)
 	r.Set("member_idle_bytes", float64(s.members.idle.bytes)/idlePeriods)
 	r.Set("member_idle_bandwidth", float64(s.members.idle.systemBytes)/idleSeconds)
 }
 
 // setMemberMetrics sets the metrics of the membership, except those of its overlay.
-func (s *simulation) setMemberMetrics(r *Result) {
+func (s *simulation) setMemberMetrics(r *measure.Result) {
 	if !s.members.on {
 		return
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 )
@@ -48,9 +49,9 @@ func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) boo
 // change, and so the founder is in members.accused.
 func (s *simulation) possiblyAwayOrAccused() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
-		isNewcomer := isListed(s.joins.newcomers, int(i+1))
+		isNewcomer := idset.InList(s.joins.newcomers, int(i+1))
 		mayBeAway := s.faults.silent(i) || s.isSplitOff(i)
-		if mayBeAway || isNewcomer || s.members.accused.has(int(i+1)) {
+		if mayBeAway || isNewcomer || s.members.accused.Has(int(i+1)) {
 			ids = append(ids, gossip.NodeID(i+1))
 		}
 	}

@@ -8,16 +8,19 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/detection"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // over returns a protocol over a membership, with parameters like "a=1 b=2".
@@ -34,7 +37,7 @@ func over(t testing.TB, membership, protocol, params string) *gossip.Protocol {
 
 // withFaults returns a run with a message at the start.
 func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, seed uint64,
-	faults ...string) Config {
+	faults ...string) runspec.Config {
 	var plan fault.Plan
 	for _, text := range faults {
 		f, err := fault.Parse(text, fault.Clock{})
@@ -43,8 +46,8 @@ func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, see
 	}
 	line, err := plan.Timeline(n, seed, 1)
 	require.NoError(t, err)
-	return Config{Graph: graph(t, kind, n, seed), Protocol: protocol, Seed: seed, Faults: line,
-		Network: link.Settings{Latency: link.Uniform(ms, 40*ms)}, Messages: []Message{{Origin: 1}}}
+	return runspec.Config{Graph: graph(t, kind, n, seed), Protocol: protocol, Seed: seed, Faults: line,
+		Network: link.Settings{Latency: link.Uniform(ms, 40*ms)}, Messages: []runspec.Message{{Origin: 1}}}
 }
 
 // Every protocol that guarantees delivery does so over every membership, after short storms and after long
@@ -73,7 +76,7 @@ func TestStormsOverMemberships(t *testing.T) {
 					}
 					for i := range time.Duration(6) {
 						cfg.Messages = append(cfg.Messages,
-							Message{At: i * 400 * ms * stretch, Origin: 1 + rng.IntN(n)})
+							runspec.Message{At: i * 400 * ms * stretch, Origin: 1 + rng.IntN(n)})
 					}
 					r, err := w.Run(t.Context(), cfg)
 					require.NoError(t, err)
@@ -162,13 +165,13 @@ func TestPullStarves(t *testing.T) {
 
 func TestMetricsOfMembershipsByHand(t *testing.T) {
 	r := MeasurePeers(t, map[int][]int{1: {2, 3}, 2: {1, 3}, 3: {9}, 4: {}}, nil)
-	var d Detection
-	d.Noticed(Opinion{1, 1, 9, gossip.Suspect, false})
-	d.Noticed(Opinion{2, 1, 9, gossip.Dead, true})
+	var d detection.Meter
+	d.Noticed(detection.Opinion{At: 1, Node: 1, Member: 9, State: gossip.Suspect})
+	d.Noticed(detection.Opinion{At: 2, Node: 1, Member: 9, State: gossip.Dead, IsTold: true})
 	d.Crashed(10, 9)
-	d.Noticed(Opinion{12, 1, 9, gossip.Suspect, false})
-	d.Noticed(Opinion{15, 1, 9, gossip.Dead, false})
-	d.Noticed(Opinion{19, 1, 9, gossip.Dead, true})
+	d.Noticed(detection.Opinion{At: 12, Node: 1, Member: 9, State: gossip.Suspect})
+	d.Noticed(detection.Opinion{At: 15, Node: 1, Member: 9, State: gossip.Dead})
+	d.Noticed(detection.Opinion{At: 19, Node: 1, Member: 9, State: gossip.Dead, IsTold: true})
 	d.SetMetrics(&r, func(ns float64) float64 { return ns })
 	requireFigures(t, figures{
 		"in_degree": 1, "in_degree_sd": math.Sqrt(0.5), "dead_links": 1, "one_sided": 2, "clustering": 0.75,
@@ -178,9 +181,9 @@ func TestMetricsOfMembershipsByHand(t *testing.T) {
 }
 
 func TestFalsePositivesCountAsOneAlarmWhileAnyNodeHoldsOne(t *testing.T) {
-	var d Detection
+	var d detection.Meter
 	list := func(seconds time.Duration, node int, state gossip.MemberState, isTold bool) {
-		d.Noticed(Opinion{seconds * time.Second, node, 9, state, isTold})
+		d.Noticed(detection.Opinion{At: seconds * time.Second, Node: node, Member: 9, State: state, IsTold: isTold})
 	}
 	list(0, 1, gossip.Dead, false) // the first alarm
 	list(1, 2, gossip.Dead, true)
@@ -191,7 +194,7 @@ func TestFalsePositivesCountAsOneAlarmWhileAnyNodeHoldsOne(t *testing.T) {
 	list(49, 4, gossip.Dead, false) // soon after the end
 	list(50, 4, gossip.Alive, true)
 	list(60, 1, gossip.Dead, false) // the second alarm
-	var r Result
+	var r measure.Result
 	d.SetRate(&r, float64(4*time.Hour))
 	d.SetAlarms(&r, float64(4*time.Hour))
 	requireFigures(t, figures{"false_positive_rate": 1, "false_alarms": 2, "false_alarm_rate": 0.5}, r)
@@ -261,14 +264,14 @@ func TestARunWaitsForASlowRepairThatIsPossible(t *testing.T) {
 }
 
 func TestLateDeclarationsOfACrashAreNoFalseAlarm(t *testing.T) {
-	var d Detection
+	var d detection.Meter
 	d.Crashed(0, 9)
-	d.Noticed(Opinion{19 * time.Second, 1, 9, gossip.Dead, false})
+	d.Noticed(detection.Opinion{At: 19 * time.Second, Node: 1, Member: 9, State: gossip.Dead})
 	d.Restarted(20*time.Second, 9)
-	d.Noticed(Opinion{21 * time.Second, 2, 9, gossip.Dead, false})
-	d.Noticed(Opinion{22 * time.Second, 2, 9, gossip.Alive, true})
-	d.Noticed(Opinion{60 * time.Second, 2, 9, gossip.Dead, false}) // the only alarm
-	var r Result
+	d.Noticed(detection.Opinion{At: 21 * time.Second, Node: 2, Member: 9, State: gossip.Dead})
+	d.Noticed(detection.Opinion{At: 22 * time.Second, Node: 2, Member: 9, State: gossip.Alive, IsTold: true})
+	d.Noticed(detection.Opinion{At: 60 * time.Second, Node: 2, Member: 9, State: gossip.Dead}) // the only alarm
+	var r measure.Result
 	d.SetAlarms(&r, float64(time.Hour))
 	requireFigures(t, figures{"false_alarms": 1}, r)
 }

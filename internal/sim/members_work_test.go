@@ -6,16 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/test/testenv"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // newMembership is the type of gossip.MembershipSetup.New.
@@ -87,7 +88,7 @@ func TestSwimDoesTheSameWithoutARoster(t *testing.T) {
 }
 
 // stretchedStorm returns a run with random faults that last long enough for nodes to be declared dead.
-func stretchedStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) Config {
+func stretchedStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) runspec.Config {
 	const nodes = 12
 	cfg := withFaults(t, protocol, "line", nodes, seed)
 	cfg.Faults = randomFaults(rand.New(rand.NewPCG(seed, 0)), nodes)

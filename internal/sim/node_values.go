@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
 )
 
 // This file reads the values of simulated nodes. The values that concern messages are in finish_spread.go, and the
@@ -25,7 +26,7 @@ func (s *simulation) valuesOf(read func(i int) (value float64, exists bool)) ite
 }
 
 // setLoadMetrics sets the metrics of what single nodes have sent and received.
-func (s *simulation) setLoadMetrics(r *Result) {
+func (s *simulation) setLoadMetrics(r *measure.Result) {
 	t, q := &s.tally, s.cfg.Request
 	r.Set("max_load", float64(t.maxLoad()))
 	r.SetNodeValue(q, "load", s.valuesOf(func(i int) (float64, bool) { return float64(t.load(i)), true }))
@@ -35,7 +36,7 @@ func (s *simulation) setLoadMetrics(r *Result) {
 }
 
 // setMeasurements sets the metrics that the protocol and the membership define.
-func (s *simulation) setMeasurements(r *Result) {
+func (s *simulation) setMeasurements(r *measure.Result) {
 	if s.cfg.MeasuresRows() {
 		r.SetMeasurements(s.cfg.Request, s.measurements)
 		s.cfg.DropUnmeasured(r)
@@ -47,7 +48,7 @@ func (s *simulation) viewAccuracy(i int) (accuracy float64, exists bool) {
 	isLive := func(id gossip.NodeID) bool { return !s.faults.down(uint32(id - 1)) }
 	node := &s.nodes[i]
 
-	var view View
+	var view measure.View
 	if !s.cfg.Protocol.Membership().FullView {
 		peers := node.Peers()
 		for k := range peers.Len() {
@@ -64,29 +65,14 @@ func (s *simulation) viewAccuracy(i int) (accuracy float64, exists bool) {
 	return view.FullAccuracy(s.faults.live), true
 }
 
-// View counts the other nodes that a node takes to be live: all such members in a full view, and its peers in a partial
-// view. It is also used to measure real networks.
-type View struct{ live, down int }
-
-// Add counts a node of the view.
-func (v *View) Add(isLive bool) {
-	if isLive {
-		v.live++
-	} else {
-		v.down++
+// measurements yields the ID and the measurements of each live node that the metrics count.
+func (s *simulation) measurements(yield func(int, map[string]float64) bool) {
+	for i := range s.nodes {
+		if !s.isLiveHonest(i) || !s.audience.measures(uint32(i)) {
+			continue
+		}
+		if !yield(i+1, s.nodes[i].Measurements()) {
+			return
+		}
 	}
-}
-
-// FullAccuracy returns the view_accuracy of a view that should have all live nodes. liveNodes includes the node itself.
-func (v View) FullAccuracy(liveNodes int) float64 {
-	listedOrLive := liveNodes - 1 + v.down
-	if listedOrLive == 0 { // the node is alone, and knows it
-		return 1
-	}
-	return float64(v.live) / float64(listedOrLive)
-}
-
-// PartialAccuracy returns the view_accuracy of a partial view. An empty view has none.
-func (v View) PartialAccuracy() (accuracy float64, exists bool) {
-	return float64(v.live) / float64(v.live+v.down), v.live+v.down > 0
 }

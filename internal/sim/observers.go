@@ -11,17 +11,11 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
+	"gossip/internal/model/measure"
 )
 
 // This file calls the observers of a user, and looks for their mistakes. It does not rely on the guard, because runs of
 // built-in protocols have none.
-
-// Observer is a user's observer with the values of its parameters.
-type Observer struct {
-	gossip.ObserverInfo
-	Values param.Values
-}
 
 // observerMeter measures the metrics of observers.
 type observerMeter struct {
@@ -31,7 +25,7 @@ type observerMeter struct {
 
 // measure sets the metrics of the observers that the request has. After an error the simulation must not be used again,
 // because an observer may still be reading it.
-func (m observerMeter) measure(r *Result) error {
+func (m observerMeter) measure(r *measure.Result) error {
 	q := &m.sim.cfg.Request
 	for _, o := range q.Observers {
 		known := make(map[string]float64)
@@ -48,7 +42,7 @@ func (m observerMeter) measure(r *Result) error {
 				value /= m.sim.timeUnit().Seconds()
 			}
 			if !math.IsNaN(value) {
-				r.setOther(metric.Name, value)
+				r.SetOther(metric.Name, value)
 			}
 		}
 	}
@@ -56,12 +50,12 @@ func (m observerMeter) measure(r *Result) error {
 }
 
 // measureTwice is measure, but also returns an error if a second measurement gives other values.
-func (m observerMeter) measureTwice(r *Result) error {
+func (m observerMeter) measureTwice(r *measure.Result) error {
 	if len(m.sim.cfg.Request.Observers) == 0 {
 		return nil
 	}
 
-	var again Result
+	var again measure.Result
 	if err := m.measure(r); err != nil {
 		return err
 	}
@@ -71,7 +65,7 @@ func (m observerMeter) measureTwice(r *Result) error {
 
 	for _, o := range m.sim.cfg.Request.Observers {
 		for _, metric := range o.Metrics {
-			first, second := r.valueOrNaN(metric.Name), again.valueOrNaN(metric.Name)
+			first, second := r.ValueOrNaN(metric.Name), again.ValueOrNaN(metric.Name)
 			if !areAlike(first, second) {
 				return &problem.Error{
 					Text: fmt.Sprintf("observer %s is not deterministic: %s is %v and then %v for the same network",
@@ -93,7 +87,7 @@ func areAlike(a, b float64) bool {
 }
 
 // valueOf returns the value of a metric, or NaN. known has the values of this moment that were needed before.
-func (m observerMeter) valueOf(o Observer, name string, known map[string]float64) (value float64, err error) {
+func (m observerMeter) valueOf(o measure.Observer, name string, known map[string]float64) (value float64, err error) {
 	if value, isKnown := known[name]; isKnown {
 		return value, nil
 	}
@@ -112,7 +106,7 @@ func (m observerMeter) valueOf(o Observer, name string, known map[string]float64
 	return value, err
 }
 
-func (m observerMeter) ratioOf(o Observer, ratio [2]string, known map[string]float64) (float64, error) {
+func (m observerMeter) ratioOf(o measure.Observer, ratio [2]string, known map[string]float64) (float64, error) {
 	dividend, err := m.valueOf(o, ratio[0], known)
 	if err != nil {
 		return 0, err
@@ -122,7 +116,7 @@ func (m observerMeter) ratioOf(o Observer, ratio [2]string, known map[string]flo
 }
 
 // call calls the Measure function of an observer. It turns a panic or an endless loop into an error.
-func (m observerMeter) call(o Observer, metric string) (float64, error) {
+func (m observerMeter) call(o measure.Observer, metric string) (float64, error) {
 	network := &observedNetwork{sim: m.sim, observer: o.Name}
 	defer network.isOver.Store(true)
 

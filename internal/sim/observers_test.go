@@ -6,51 +6,55 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // lineOfFive returns a run on a line of five nodes with a latency of 10 ms, in which node 1 publishes a message.
-func lineOfFive(t *testing.T, membership, name string) Config {
+func lineOfFive(t *testing.T, membership, name string) runspec.Config {
 	graph, err := topology.Generate(topology.Spec{Kind: "line", N: 5})
 	require.NoError(t, err)
 	p, err := catalog.NewProtocolOver(membership, name, nil)
 	require.NoError(t, err)
 
 	latency := link.Uniform(10*time.Millisecond, 10*time.Millisecond)
-	return Config{
-		Graph: graph, Protocol: p, Seed: 1, Network: link.Settings{Latency: latency}, Messages: []Message{{Origin: 1}},
+	return runspec.Config{
+		Graph: graph, Protocol: p, Seed: 1, Network: link.Settings{Latency: latency},
+		Messages: []runspec.Message{{Origin: 1}},
 	}
 }
 
 // withObserver makes a run measure the metric probe_value.
-func withObserver(t *testing.T, cfg Config, per Per, measure func(protocol.Network) float64) Config {
+func withObserver(t *testing.T, cfg runspec.Config, per measure.Per,
+	read func(protocol.Network) float64) runspec.Config {
 	info, err := declare.Observer(protocol.Observer{
 		Name:    "probe",
 		Metrics: []protocol.Metric{{Name: "value"}},
-		Measure: func(n protocol.Network, _ protocol.Values, _ string) float64 { return measure(n) },
+		Measure: func(n protocol.Network, _ protocol.Values, _ string) float64 { return read(n) },
 	})
 	require.NoError(t, err)
 
-	cfg.Request = Request{
-		Metrics:   []Metric{{Name: "probe_value", scope: observed}},
+	cfg.Request = measure.Request{
+		Metrics:   measure.ObservedBy(info),
 		Per:       per,
-		Observers: []Observer{{ObserverInfo: info}},
+		Observers: []measure.Observer{{ObserverInfo: info}},
 	}
 	return cfg
 }
 
 // inspect makes a run, and calls look at its end.
-func inspect(t *testing.T, cfg Config, look func(protocol.Network)) {
+func inspect(t *testing.T, cfg runspec.Config, look func(protocol.Network)) {
 	_, err := Run(t.Context(), withObserver(t, cfg, "", func(n protocol.Network) float64 {
 		look(n)
 		return 0
@@ -65,7 +69,7 @@ func crashOfNodeFour() fault.Timeline {
 func TestObserverSeesTheDeliveriesOfBuiltInProtocols(t *testing.T) {
 	for _, name := range []string{"flood", "dedup", "plumtree", "gossipsub"} {
 		cfg := lineOfFive(t, "static", name)
-		cfg.Messages = []Message{{Origin: 5}, {Origin: 1, At: 100 * time.Millisecond}}
+		cfg.Messages = []runspec.Message{{Origin: 5}, {Origin: 1, At: 100 * time.Millisecond}}
 		cfg.Warmup = 1
 		cfg.Faults = crashOfNodeFour()
 
@@ -140,7 +144,7 @@ func TestObserverSeesAMessageOnlyOnceItIsRebuilt(t *testing.T) {
 }
 
 func TestObserversRandDependsOnlyOnTheSeedAndTheNode(t *testing.T) {
-	draws := func(cfg Config) map[protocol.NodeID]uint64 {
+	draws := func(cfg runspec.Config) map[protocol.NodeID]uint64 {
 		byNode := make(map[protocol.NodeID]uint64)
 		inspect(t, cfg, func(n protocol.Network) {
 			for node := range n.Nodes() {
@@ -183,7 +187,7 @@ func readEverything(n protocol.Network) (seconds float64) {
 }
 
 func TestObserverChangesNoRun(t *testing.T) {
-	var configs []Config
+	var configs []runspec.Config
 	for _, info := range catalog.Protocols() {
 		configs = append(configs, lineOfFive(t, "static", info.Name))
 	}
@@ -192,7 +196,7 @@ func TestObserverChangesNoRun(t *testing.T) {
 	}
 	configs = append(configs, viewer{}.over(t, protocolNamed(t, "gossipsub")), coder{count: 3, needed: 2}.config(t))
 
-	hashOf := func(cfg Config) string {
+	hashOf := func(cfg runspec.Config) string {
 		hasher := NewHasher(cfg)
 		cfg.Observer = hasher
 		_, err := Run(t.Context(), cfg)
@@ -205,14 +209,14 @@ func TestObserverChangesNoRun(t *testing.T) {
 		if !cfg.Protocol.Info().SpreadsMessages() {
 			cfg.Messages = nil
 		}
-		observed := withObserver(t, cfg, PerTime, readEverything)
+		observed := withObserver(t, cfg, measure.PerTime, readEverything)
 		observed.Request.MinTick = 100 * time.Millisecond
 		assert.Equal(t, hashOf(cfg), hashOf(observed), cfg.Protocol.Info().Name)
 	}
 }
 
 func TestObserverHasTheTimeOfItsSample(t *testing.T) {
-	r, err := Run(t.Context(), withObserver(t, lineOfFive(t, "static", "dedup"), PerTime, readEverything))
+	r, err := Run(t.Context(), withObserver(t, lineOfFive(t, "static", "dedup"), measure.PerTime, readEverything))
 	require.NoError(t, err)
 
 	// The key of the message has the time 1 ns, because its origin has the ID 1.
@@ -269,10 +273,10 @@ func TestMistakesOfObservers(t *testing.T) {
 	inRounds := lineOfFive(t, "static", "dedup")
 	inRounds.Network = link.Settings{}
 	inRounds.Rounds.Synchronous = true
-	for text, measure := range mistakes {
-		for _, cfg := range []Config{lineOfFive(t, "static", "dedup"), inRounds} {
-			for _, per := range []Per{"", PerTime} {
-				_, err := Run(t.Context(), withObserver(t, cfg, per, measure))
+	for text, read := range mistakes {
+		for _, cfg := range []runspec.Config{lineOfFive(t, "static", "dedup"), inRounds} {
+			for _, per := range []measure.Per{"", measure.PerTime} {
+				_, err := Run(t.Context(), withObserver(t, cfg, per, read))
 				assert.ErrorContains(t, err, "observer probe "+text)
 				assert.Regexp(t, `observers_test.go:\d+|order of a map`, problem.HintOf(err))
 			}

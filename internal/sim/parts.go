@@ -1,6 +1,9 @@
 package sim
 
-import "gossip/internal/core/gossip"
+import (
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
+)
 
 // partProgress tracks when a node last got a part that was new to it. Nodes may exchange parts for many rounds before
 // the first of them delivers, so deliveries alone do not show whether a run makes progress.
@@ -17,7 +20,7 @@ type messageAtNode struct {
 // partSet has one bit for each index of a part.
 type partSet [gossip.MaxParts / 64]uint64
 
-func newPartProgress(cfg Config) partProgress {
+func newPartProgress(cfg runspec.Config) partProgress {
 	mayLackProgress := cfg.Protocol.Endless() || cfg.Protocol.HasMembership() || len(cfg.Faults) > 0
 	if !mayLackProgress || !cfg.Protocol.Info().SendsParts() {
 		return partProgress{}

@@ -4,16 +4,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 var wantKind = &protocol.Kind{Name: "want", Role: protocol.Request}
@@ -58,7 +59,7 @@ func (n *puller) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet
 }
 
 // pullingTriangle returns a run in which node 1 publishes, and a hop takes 10 ms.
-func pullingTriangle(t *testing.T, needed int) Config {
+func pullingTriangle(t *testing.T, needed int) runspec.Config {
 	row, err := declare.Added(protocol.Protocol{
 		Name: "puller", Kinds: []*protocol.Kind{pieceKind, wantKind},
 		Prepare: func(protocol.Values) (protocol.Setup, error) {
@@ -68,8 +69,8 @@ func pullingTriangle(t *testing.T, needed int) Config {
 	})
 	require.NoError(t, err)
 
-	cfg := Config{
-		Messages: []Message{{Origin: 1, Text: "hello"}},
+	cfg := runspec.Config{
+		Messages: []runspec.Message{{Origin: 1, Text: "hello"}},
 		Network:  link.Settings{Latency: link.Constant(10 * time.Millisecond)},
 	}
 	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
@@ -103,7 +104,7 @@ func TestARunLastsWhileNodesPullNewParts(t *testing.T) {
 
 			assert.Equal(t, c.end, r.End)
 			if c.end == trace.Covered {
-				assert.InDelta(t, dealt+0.02, r.valueOrNaN("t_100"), 1e-9)
+				assert.InDelta(t, dealt+0.02, r.ValueOrNaN("t_100"), 1e-9)
 			}
 		})
 	}

@@ -8,19 +8,21 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/base/problem"
 	"gossip/internal/core/erasure"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/declare"
 	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 var pieceKind = &protocol.Kind{Name: "piece", Part: true}
@@ -82,7 +84,7 @@ func (c *coder) spread(e protocol.Env, except protocol.NodeID, part protocol.Par
 }
 
 // config returns a run on a line of five nodes, in which node 1 publishes 3,000 bytes and a hop takes 1 s.
-func (c coder) config(t *testing.T) Config {
+func (c coder) config(t *testing.T) runspec.Config {
 	t.Helper()
 	trials.Clear()
 	row, err := declare.Added(protocol.Protocol{
@@ -99,8 +101,8 @@ func (c coder) config(t *testing.T) Config {
 	require.NoError(t, err)
 	row.Packets[0].Code = erasure.ReedSolomon{}
 
-	cfg := Config{
-		Messages: []Message{{Origin: 1, Text: strings.Repeat("abc", 1000)}},
+	cfg := runspec.Config{
+		Messages: []runspec.Message{{Origin: 1, Text: strings.Repeat("abc", 1000)}},
 		Network:  link.Settings{Latency: link.Uniform(time.Second, time.Second)},
 	}
 	cfg.Protocol, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
@@ -110,15 +112,15 @@ func (c coder) config(t *testing.T) Config {
 	return cfg
 }
 
-func runWithoutTrials(cfg Config) (Result, error) {
-	return new(simulation).runAndCheck(context.Background(), cfg, func(Result) error { return nil })
+func runWithoutTrials(cfg runspec.Config) (measure.Result, error) {
+	return new(simulation).runAndCheck(context.Background(), cfg, func(measure.Result) error { return nil })
 }
 
 func TestPartsCountAsFractionsOfACopy(t *testing.T) {
 	onNode3 := func(kind fault.ChangeKind) []fault.Change { return []fault.Change{{Kind: kind, Nodes: []int{3}}} }
 	for name, c := range map[string]struct {
 		count  int // the parts that the origin sends; 3 are needed
-		change func(cfg *Config)
+		change func(cfg *runspec.Config)
 		want   map[string]float64
 	}{
 		"just enough": {count: 3, want: map[string]float64{
@@ -133,34 +135,34 @@ func TestPartsCountAsFractionsOfACopy(t *testing.T) {
 		}},
 		"in rounds": {
 			count:  3,
-			change: func(cfg *Config) { cfg.Rounds.Synchronous, cfg.Network = true, link.Settings{} },
+			change: func(cfg *runspec.Config) { cfg.Rounds.Synchronous, cfg.Network = true, link.Settings{} },
 			want:   map[string]float64{"coverage": 1, "t_100": 4, "traffic": 4.0 / 5},
 		},
 		"a node crashes with the message": {
 			count: 6,
-			change: func(cfg *Config) {
+			change: func(cfg *runspec.Config) {
 				cfg.Faults = []fault.Change{{Kind: fault.Down, Nodes: []int{2}, At: 2500 * time.Millisecond}}
 			},
 			want: map[string]float64{"coverage": 1, "duplicates": 3.0 / 4, "rmr": 1},
 		},
 		"drop": {
 			count:  3,
-			change: func(cfg *Config) { cfg.Faults = onNode3(fault.Drop) },
+			change: func(cfg *runspec.Config) { cfg.Faults = onNode3(fault.Drop) },
 			want:   map[string]float64{"coverage": 0.5, "payload_messages": 6, "traffic": 2.0 / 4},
 		},
 		"corrupt": {
 			count:  3,
-			change: func(cfg *Config) { cfg.Faults = onNode3(fault.Corrupt) },
+			change: func(cfg *runspec.Config) { cfg.Faults = onNode3(fault.Corrupt) },
 			want:   map[string]float64{"coverage": 1, "changed_delivered": 0.5, "duplicates": 0},
 		},
 		"corrupt with signatures": { // nodes 4 and 5 each get six forged parts, so only node 2 has a duplicate
 			count:  6,
-			change: func(cfg *Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
+			change: func(cfg *runspec.Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
 			want:   map[string]float64{"coverage": 0.5, "changed_delivered": 0, "rejected": 4, "duplicates": 1.0 / 4},
 		},
 		"too few forged parts to rebuild": {
 			count:  2,
-			change: func(cfg *Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
+			change: func(cfg *runspec.Config) { cfg.Faults, cfg.Signed = onNode3(fault.Corrupt), true },
 			want:   map[string]float64{"rejected": 4.0 / 3, "duplicates": 2.0 / 3 / 4},
 		},
 	} {
@@ -177,7 +179,7 @@ func TestPartsCountAsFractionsOfACopy(t *testing.T) {
 				r, err := runWithoutTrials(cfg)
 				require.NoError(t, err)
 				for metric, want := range c.want {
-					assert.InDelta(t, want, r.valueOrNaN(metric), 1e-12, metric)
+					assert.InDelta(t, want, r.ValueOrNaN(metric), 1e-12, metric)
 				}
 				hashes = append(hashes, hasher.Hex())
 			}
@@ -194,7 +196,7 @@ func TestAPartHasItsShareOfTheBytes(t *testing.T) {
 	const line = `/XPIECE:0/3/3000|1|["0123456789abcdef_1700000000000000001", [1]]|||` + "\n"
 	const piece = 1000 + 4 // four blocks, each with a mask
 	const longerPaths = 3 * (0 + 1 + 2 + 3) * len(", 2")
-	assert.Equal(t, float64(12*(len(line)+piece)+longerPaths), r.valueOrNaN("payload_bytes"))
+	assert.Equal(t, float64(12*(len(line)+piece)+longerPaths), r.ValueOrNaN("payload_bytes"))
 }
 
 func TestPartsOutliveTheOnlyNodeThatHadTheMessage(t *testing.T) {
@@ -203,7 +205,7 @@ func TestPartsOutliveTheOnlyNodeThatHadTheMessage(t *testing.T) {
 	r, err := Run(t.Context(), cfg)
 	require.NoError(t, err)
 	assert.Equal(t, trace.Covered, r.End)
-	assert.Equal(t, 10.0, r.valueOrNaN("t_100"))
+	assert.Equal(t, 10.0, r.ValueOrNaN("t_100"))
 
 	cfg.Protocol = coder{count: 2, needed: 3, deliversAfter: 10 * time.Second}.config(t).Protocol
 	r, err = Run(t.Context(), cfg)
@@ -221,7 +223,7 @@ func TestLongGuardAllowsTheWorkOfManyParts(t *testing.T) {
 
 	r, err := runWithoutTrials(cfg)
 	require.NoError(t, err)
-	assert.Equal(t, 1.0, r.valueOrNaN("coverage"))
+	assert.Equal(t, 1.0, r.ValueOrNaN("coverage"))
 }
 
 func TestMistakesWithPartsAreNamed(t *testing.T) {

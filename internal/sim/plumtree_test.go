@@ -4,11 +4,12 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
+	"gossip/topology"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/internal/model/link"
-	"gossip/topology"
 )
 
 // TestPlumtreeWithManySenders: all nodes publish in turn from the start, five messages in the time of one hop.
@@ -16,12 +17,12 @@ import (
 func TestPlumtreeWithManySenders(t *testing.T) {
 	for _, kind := range []string{topology.Grid, topology.Random} {
 		t.Run(kind, func(t *testing.T) {
-			cfg := Config{
+			cfg := runspec.Config{
 				Graph: graph(t, kind, 16, 1), Network: link.Settings{Latency: link.Constant(100 * ms)}, Seed: 1,
 				Warmup: 200,
 			}
 			for i := range 300 {
-				cfg.Messages = append(cfg.Messages, Message{At: time.Duration(i) * 20 * ms, Origin: 1 + i*7%16})
+				cfg.Messages = append(cfg.Messages, runspec.Message{At: time.Duration(i) * 20 * ms, Origin: 1 + i*7%16})
 			}
 			measure := func(protocol string, params ...string) (median, redundancy float64) {
 				cfg.Protocol = newProtocol(t, protocol, params...)

@@ -7,33 +7,36 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // busyRun has links that send 1 KB in 10 ms. Node 1 publishes texts of that size at once, of which u marks the
 // urgent ones.
-func busyRun(t *testing.T, spec topology.Spec, protocol string, params map[string]string, classes string) Config {
+func busyRun(t *testing.T, spec topology.Spec, protocol string, params map[string]string,
+	classes string) runspec.Config {
 	graph, err := topology.Generate(spec)
 	require.NoError(t, err)
-	cfg := Config{Graph: graph, Seed: 1, Network: link.Settings{Bandwidth: 100_000}, ThroughWire: true}
+	cfg := runspec.Config{Graph: graph, Seed: 1, Network: link.Settings{Bandwidth: 100_000}, ThroughWire: true}
 	cfg.Protocol, err = catalog.NewProtocol(protocol, params)
 	require.NoError(t, err)
 	for i, class := range classes {
 		text := strconv.Itoa(i) + strings.Repeat("x", 1000)
-		cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: text, IsUrgent: class == 'u'})
+		cfg.Messages = append(cfg.Messages, runspec.Message{Origin: 1, Text: text, IsUrgent: class == 'u'})
 	}
 	return cfg
 }
 
-func metricsOf(t *testing.T, cfg Config) map[string]float64 {
+func metricsOf(t *testing.T, cfg runspec.Config) map[string]float64 {
 	r, err := Run(t.Context(), cfg)
 	require.NoError(t, err)
 	values := make(map[string]float64)
@@ -89,8 +92,9 @@ func TestPrioritiesDoNotShareAFrame(t *testing.T) {
 	assert.False(t, mayShareFrame(&ordinary, &urgent))
 }
 
-func metricNamed(name string) Metric {
-	return metrics[slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name })]
+func metricNamed(name string) measure.Metric {
+	m, _ := measure.LookupMetric(name)
+	return m
 }
 
 func TestAnUrgentMessageDoesNotLinger(t *testing.T) {

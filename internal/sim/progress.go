@@ -2,7 +2,6 @@ package sim
 
 import (
 	"sync/atomic"
-	"time"
 )
 
 // runProgress is the completed fraction of a run. It is the only state of a run that other goroutines may read.
@@ -21,21 +20,6 @@ func (w *Worker) Progress() float64 { return float64(w.progress.millionths.Load(
 // SetProgress sets the estimate that Progress returns. Callers use it to report on a run in real processes, and to
 // reset the estimate to 0 between runs.
 func (w *Worker) SetProgress(fraction float64) { w.progress.set(fraction) }
-
-// PlannedLength returns the minimum time for which the run is expected to last.
-func (c Config) PlannedLength() (length time.Duration) {
-	if c.Until > 0 && (c.Protocol.HasMembership() || !c.Protocol.Info().SpreadsMessages()) {
-		return c.Until // such a run is expected to last until its time limit
-	}
-
-	if n := len(c.Faults); n > 0 {
-		length = c.Faults[n-1].At
-	}
-	if n := len(c.Messages); n > 0 {
-		length = max(length, c.Messages[n-1].At)
-	}
-	return length
-}
 
 // progressEvery is the number of events between two calls of noteProgress.
 const progressEvery = 1 << 12

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/test/property"
 
 	"github.com/stretchr/testify/require"
@@ -118,9 +119,9 @@ func sizeName(n int) string {
 // TestWarmReadsWhatNodesCaused: events that no node caused have no packet to prefetch.
 func TestWarmReadsWhatNodesCaused(t *testing.T) {
 	w := NewWorker()
-	_, err := w.Run(t.Context(), Config{
+	_, err := w.Run(t.Context(), runspec.Config{
 		Graph: graph(t, "circular", 8, 0), Protocol: newProtocol(t, "flood"),
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 	})
 	require.NoError(t, err)
 	for source := uint32(fromClient); source < fromClient+100; source++ {

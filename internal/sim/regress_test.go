@@ -5,46 +5,47 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // TestWhoHearsNoAnswerIsStranded: an active node without live peers never loses interest. The run ends
 // all the same, and packets that it could not send are not counted.
 func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, "star", 10, 0), Protocol: newProtocol(t, "rumor"),
-		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2}},
+		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []runspec.Message{{Origin: 2}},
 		Faults: fault.Timeline{{At: 2 * time.Second, Kind: fault.Down, Nodes: []int{1}}},
 	}
 	r := run(t, cfg)
 	assert.NotEqual(t, trace.Expired, r.End)
 	sent, _ := r.Value("messages")
 	assert.Less(t, sent, 1000.0)
-	cfg = Config{
+	cfg = runspec.Config{
 		Graph: graph(t, topology.Full, 1, 0), Protocol: newProtocol(t, "rumor"),
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 	}
 	assert.Equal(t, trace.Covered, run(t, cfg).End)
-	cfg = Config{
+	cfg = runspec.Config{
 		Graph: graph(t, topology.Full, 10, 0), Protocol: newProtocol(t, "rumor"),
-		Messages: []Message{{Origin: 1}}, Network: link.Settings{Loss: 1},
+		Messages: []runspec.Message{{Origin: 1}}, Network: link.Settings{Loss: 1},
 	}
 	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 }
 
 // TestTheEndOfTimeChangesNothingBefore: Config.Until does not change what happens before that time.
 func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"), Seed: 3,
 		Network:  link.Settings{Latency: link.Uniform(5*ms, 20*ms)},
-		Messages: []Message{{Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}, {Origin: 1}},
 	}
 	short, _ := traced(t, NewWorker(), cfg)
 	cfg.Until = 365 * 24 * time.Hour
@@ -57,10 +58,10 @@ func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
 // TestACrashLeavesNoPacketsOut: a node that was never alive does not change what the others send, even
 // after all have the message.
 func TestACrashLeavesNoPacketsOut(t *testing.T) {
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, topology.Full, 19, 0), Protocol: newProtocol(t, "plumtree"),
 		Network:  link.Settings{Latency: link.Constant(10 * ms)},
-		Messages: []Message{{Origin: 1}, {At: time.Minute, Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}, {At: time.Minute, Origin: 1}},
 	}
 	want := run(t, cfg)
 	cfg.Graph = graph(t, topology.Full, 20, 0)
@@ -86,15 +87,15 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 		"crash": {{At: time.Second, Kind: fault.Down, Nodes: half},
 			{At: 2 * time.Second, Kind: fault.Up, Nodes: half}},
 	} {
-		r := run(t, Config{
+		r := run(t, runspec.Config{
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "hybrid"), Seed: 3, Faults: faults,
-			Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2000}},
+			Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []runspec.Message{{Origin: 2000}},
 		})
 		assert.Equal(t, trace.Covered, r.End, name)
 	}
-	r := run(t, Config{
+	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "antientropy"),
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 		Faults:   fault.Timeline{{Kind: fault.Split, Groups: [][]int{half}}},
 	})
 	assert.Equal(t, trace.Stuck, r.End)
@@ -103,8 +104,8 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 // TestOneDirectionIsNotEnough for requests and reconciliations, but for pushes it is. If a node can never
 // get a message that it lacks, the run is stuck.
 func TestOneDirectionIsNotEnough(t *testing.T) {
-	cfg := Config{
-		Graph: graph(t, topology.Random, 100, 3), Messages: []Message{{Origin: 1}},
+	cfg := runspec.Config{
+		Graph: graph(t, topology.Random, 100, 3), Messages: []runspec.Message{{Origin: 1}},
 		Faults: fault.Timeline{{Kind: fault.Cut, Nodes: []int{50}, Others: others(100, 50)}},
 	}
 	for name, c := range map[string]struct {
@@ -147,10 +148,10 @@ type observe func(trace.Record)
 func (o observe) Observe(r trace.Record) { o(r) }
 
 func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
-	r := run(t, Config{
+	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"),
 		Network:  link.Settings{Latency: link.Constant(10 * ms)},
-		Messages: []Message{{At: 2 * ms, Origin: 1}},
+		Messages: []runspec.Message{{At: 2 * ms, Origin: 1}},
 		Faults: fault.Timeline{
 			{Kind: fault.Slow, Number: 0, Nodes: []int{1}, Factor: 2},
 			{Kind: fault.Slow, Number: 1, Nodes: []int{1}, Factor: 10},
@@ -162,12 +163,12 @@ func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
 
 // TestLostPacketsTakeTheirTimeOnALink, because they get lost behind it.
 func TestLostPacketsTakeTheirTimeOnALink(t *testing.T) {
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"), Seed: 1,
 		Network: link.Settings{Bandwidth: 1000, Loss: .5},
 	}
 	for range 20 {
-		cfg.Messages = append(cfg.Messages, Message{Origin: 1})
+		cfg.Messages = append(cfg.Messages, runspec.Message{Origin: 1})
 	}
 	r := run(t, cfg)
 	lost, _ := r.Value("lost")
@@ -179,7 +180,7 @@ func TestLostPacketsTakeTheirTimeOnALink(t *testing.T) {
 
 func TestANodeThatBeginsAnewBringsItsValue(t *testing.T) {
 	for _, protocol := range []string{"averaging", "pushsum"} {
-		r := runAndBalanceMass(t, Config{
+		r := runAndBalanceMass(t, runspec.Config{
 			Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Until: 5 * time.Second,
 			Network: link.Settings{Latency: link.Constant(10 * ms)},
 			Faults: fault.Timeline{{At: time.Second, Kind: fault.Down, Nodes: []int{3}},

@@ -5,10 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/internal/core/gossip"
 )
 
 func TestNewcomersAndEvictionsChangeTheRing(t *testing.T) {
@@ -21,7 +22,7 @@ func TestNewcomersAndEvictionsChangeTheRing(t *testing.T) {
 		return slices.Collect(w.Node(2).TokenOwners())
 	}
 	assert.Equal(t, []gossip.NodeID{1, 2, 3}, owners())
-	cfg.Evictions = []Eviction{{At: time.Second, Node: 1, Member: 3}}
+	cfg.Evictions = []runspec.Eviction{{At: time.Second, Node: 1, Member: 3}}
 	assert.Equal(t, []gossip.NodeID{1, 2}, owners())
 
 	cfg.Evictions[0].Member = 5

@@ -146,7 +146,7 @@ func (r *rounds) acceptsContact(peer gossip.NodeID) bool {
 
 func (r *rounds) run(ctx context.Context) (trace.End, error) {
 	s := r.sim
-	finalRound := int64(s.cfg.until()) / r.length
+	finalRound := int64(s.cfg.TimeLimit()) / r.length
 	for {
 		r.runRound()
 		if ctx.Err() != nil {

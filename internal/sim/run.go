@@ -5,11 +5,15 @@ import (
 	"context"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
 // Run simulates one run. If the context ends first, Run returns the context's error.
-func Run(ctx context.Context, cfg Config) (Result, error) { return NewWorker().Run(ctx, cfg) }
+func Run(ctx context.Context, cfg runspec.Config) (measure.Result, error) {
+	return NewWorker().Run(ctx, cfg)
+}
 
 // Worker simulates one run after another, and reuses its memory between them. Only one goroutine may use it.
 type Worker struct {
@@ -20,9 +24,9 @@ type Worker struct {
 func NewWorker() *Worker { return &Worker{sim: new(simulation)} }
 
 // Run is like the function Run, but reuses the memory of the worker's previous run.
-func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
+func (w *Worker) Run(ctx context.Context, cfg runspec.Config) (measure.Result, error) {
 	if err := cfg.Validate(); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 
 	w.sim.progress = &w.progress
@@ -34,24 +38,24 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 }
 
 // runChecked is run, with the checks that a user's protocol or membership needs.
-func (s *simulation) runChecked(ctx context.Context, cfg Config) (Result, error) {
+func (s *simulation) runChecked(ctx context.Context, cfg runspec.Config) (measure.Result, error) {
 	if !cfg.Protocol.HasUsersCode() {
 		return s.run(ctx, cfg)
 	}
 
 	// A user's code is checked for mistakes, both in small trial runs and during this run.
 	if err := TryOnce(ctx, cfg.Protocol); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
-	return s.runAndCheck(ctx, cfg, func(r Result) error { return s.guard.checkEnd(r.End) })
+	return s.runAndCheck(ctx, cfg, func(r measure.Result) error { return s.guard.checkEnd(r.End) })
 }
 
-func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
+func (s *simulation) run(ctx context.Context, cfg runspec.Config) (measure.Result, error) {
 	if err := s.prepare(ctx, cfg); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 	if err := s.start(ctx); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 
 	run := s.runQueue
@@ -61,16 +65,16 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 	end, err := run(ctx)
 	s.batches.flush()
 	if err := cmp.Or(err, ctx.Err()); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 
-	r := Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
+	r := measure.Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
 	if err := s.observers.measureTwice(&r); err != nil {
-		return Result{}, err
+		return measure.Result{}, err
 	}
 	s.setMetrics(&r)
 	if ctx.Err() != nil { // the metrics of the graph may be missing or wrong
-		return Result{}, ctx.Err()
+		return measure.Result{}, ctx.Err()
 	}
 	return r, nil
 }
@@ -99,7 +103,7 @@ const contextCheckEvery = 64
 
 // runQueue runs the asynchronous model: it handles the events of the queue in order, until the run ends.
 func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
-	until := int64(s.cfg.until())
+	until := int64(s.cfg.TimeLimit())
 	if s.worksInCycles() {
 		s.queue.push(event{at: int64(s.cfg.Protocol.RoundLength()), from: fromClock})
 	}

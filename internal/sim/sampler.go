@@ -1,11 +1,15 @@
 package sim
 
-import "time"
+import (
+	"time"
+
+	"gossip/internal/model/measure"
+)
 
 // sampler records metrics over time, for Result.Series. It takes each sample between two events, instead of having
 // events of its own, so it neither changes nor prolongs the run.
 type sampler struct {
-	Sampling
+	measure.Sampling
 	sim *simulation
 
 	next     int64 // the time of the next sample, in ns; never if nothing is sampled
@@ -45,8 +49,8 @@ func (p *sampler) sample() error {
 	now, random := s.now, *s.nodeRandom
 	s.now = p.next
 
-	var r Result
-	if s.cfg.Request.Per == PerTime { // a run that learns takes samples even without that
+	var r measure.Result
+	if s.cfg.Request.Per == measure.PerTime { // a run that learns takes samples even without that
 		if err := s.observers.measure(&r); err != nil {
 			return err
 		}
@@ -67,7 +71,7 @@ func (p *sampler) sample() error {
 }
 
 // record adds the current values to the curves. r has the metrics as they are now.
-func (p *sampler) record(r *Result) {
+func (p *sampler) record(r *measure.Result) {
 	s := p.sim
 	p.countLiveTime()
 
@@ -75,7 +79,7 @@ func (p *sampler) record(r *Result) {
 		c := &p.Curves[i]
 		switch {
 		case !c.Metric.IsRate():
-			c.Curve.Add(s.inUnits(float64(s.now)), r.valueOrNaN(c.Metric.Name))
+			c.Curve.Add(s.inUnits(float64(s.now)), r.ValueOrNaN(c.Metric.Name))
 		case s.now > p.previous && !s.tally.warmingUp:
 			// A node that has just started sends a burst of packets, so it counts as live for the whole interval.
 			livedByCurrent := float64(s.liveSenders(c.Metric)) * float64(s.now-p.previous)
@@ -116,7 +120,7 @@ func (p *sampler) endWarmup() {
 }
 
 // finish ends the curves, and adds them to the result. r has the metrics at the end of the run.
-func (p *sampler) finish(r *Result) {
+func (p *sampler) finish(r *measure.Result) {
 	if len(p.Curves) > 0 {
 		p.record(r)
 		p.Finish(r, r.Time, p.sim.isAtRest())

@@ -58,7 +58,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.isDirect = sendsDirectly(cfg)
 	s.setClockBack(length)
 	s.tally.prepare(s)
-	s.members.detection.endSettling()
+	s.members.detection.EndSettling()
 	s.members.failedProbes = 0
 	for i := range uint32(s.n) {
 		if !s.faults.down(i) {

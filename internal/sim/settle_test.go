@@ -5,24 +5,26 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
-func meshConfig(t *testing.T) Config {
-	return Config{
+func meshConfig(t *testing.T) runspec.Config {
+	return runspec.Config{
 		Graph: graph(t, topology.Full, 30, 1), Protocol: newProtocol(t, "gossipsub"), Seed: 1,
 		Network:  link.Settings{Latency: link.Uniform(10*time.Millisecond, 11*time.Millisecond)},
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 	}
 }
 
 // firstSent runs a configuration, and returns when a packet of each kind was first sent.
-func firstSent(t *testing.T, cfg Config) (map[string]time.Duration, Result) {
+func firstSent(t *testing.T, cfg runspec.Config) (map[string]time.Duration, measure.Result) {
 	times := make(map[string]time.Duration)
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind != trace.Sent {

@@ -6,19 +6,20 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/test/property"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 )
 
 // deliveriesAt returns when node 2 delivers the messages of a run, and fails if their order has changed.
-func deliveriesAt(t *testing.T, cfg Config) (times []time.Duration) {
+func deliveriesAt(t *testing.T, cfg runspec.Config) (times []time.Duration) {
 	var published []int64
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind == trace.Delivered && r.Node == 2 {
@@ -44,12 +45,14 @@ func TestPacketsInFlightWhenADelayEnds(t *testing.T) {
 		"a shorter lag stays":  {[]string{"lag 2 by 10m to 1s", "lag 2 by 2s"}, []time.Duration{3010, 3010, 4010}},
 		"a longer lag stays":   {[]string{"lag 2 by 1s to 1s", "lag 2 by 3s"}, []time.Duration{3010, 4005, 5010}},
 		"that of another node": {[]string{"lag 1 by 10m to 1s", "lag 2 by 3s"}, []time.Duration{3010, 4005, 5010}},
-		"a paused receiver":    {[]string{"lag 2 by 10m to 1s", "pause 2 for 1500ms"}, []time.Duration{1500, 1500, 2010}},
+		"a paused receiver": {
+			[]string{"lag 2 by 10m to 1s", "pause 2 for 1500ms"}, []time.Duration{1500, 1500, 2010},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cfg := withFaults(t, newProtocol(t, "dedup"), topology.Line, 2, 1, c.faults...)
 			cfg.Network.Latency = link.Constant(10 * ms)
-			cfg.Messages = []Message{{Origin: 1}, {At: 995 * ms, Origin: 1}, {At: 2000 * ms, Origin: 1}}
+			cfg.Messages = []runspec.Message{{Origin: 1}, {At: 995 * ms, Origin: 1}, {At: 2000 * ms, Origin: 1}}
 			for i := range c.wantMS {
 				c.wantMS[i] *= ms
 			}
@@ -59,18 +62,18 @@ func TestPacketsInFlightWhenADelayEnds(t *testing.T) {
 }
 
 func TestALagEndsOnEveryKindOfLink(t *testing.T) {
-	for name, change := range map[string]func(*Config){
-		"random latency":   func(*Config) {},
-		"latency per link": func(c *Config) { c.Network.PerLink = true },
-		"upload":           func(c *Config) { c.Network.Uploads = &link.Uploads{Rest: 100_000} },
-		"processing":       func(c *Config) { c.Network.Processing = link.Uniform(0, 5*ms) },
-		"compression":      func(c *Config) { c.Compress = true },
+	for name, change := range map[string]func(*runspec.Config){
+		"random latency":   func(*runspec.Config) {},
+		"latency per link": func(c *runspec.Config) { c.Network.PerLink = true },
+		"upload":           func(c *runspec.Config) { c.Network.Uploads = &link.Uploads{Rest: 100_000} },
+		"processing":       func(c *runspec.Config) { c.Network.Processing = link.Uniform(0, 5*ms) },
+		"compression":      func(c *runspec.Config) { c.Compress = true },
 	} {
 		t.Run(name, func(t *testing.T) {
 			cfg := withFaults(t, newProtocol(t, "dedup"), topology.Line, 2, 1, "lag 2 by 10m to 1s")
 			cfg.Messages = nil
 			for i := range time.Duration(110) {
-				cfg.Messages = append(cfg.Messages, Message{At: i * 10 * ms, Origin: 1})
+				cfg.Messages = append(cfg.Messages, runspec.Message{At: i * 10 * ms, Origin: 1})
 			}
 			change(&cfg)
 

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"gossip/internal/base/idset"
 	"gossip/internal/core/gossip"
 )
 
@@ -10,7 +11,7 @@ import (
 // while it stops, so the whole exchange takes no virtual time.
 type shutdown struct {
 	sim     *simulation
-	nodes   idSet            // the IDs of the nodes that leave
+	nodes   idset.Set        // the IDs of the nodes that leave
 	packets []packetInFlight // the packets that were sent and not yet delivered
 
 	haveLeft bool // the nodes have announced that they leave, so packets to them are lost
@@ -26,7 +27,7 @@ func (s *simulation) shutDown(ids []int) {
 	d := &shutdown{sim: s}
 	ids = slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return s.faults.isPaused(uint32(id - 1)) })
 	for _, id := range ids {
-		d.nodes.add(id)
+		d.nodes.Add(id)
 	}
 	s.faults.leaving = d
 
@@ -51,7 +52,7 @@ func (s *simulation) shutDown(ids []int) {
 }
 
 func (d *shutdown) involves(from, to uint32) bool {
-	return d.nodes.has(int(from+1)) || d.nodes.has(int(to+1))
+	return d.nodes.Has(int(from+1)) || d.nodes.Has(int(to+1))
 }
 
 func (d *shutdown) carry(from, to uint32, p *gossip.Packet) {
@@ -67,7 +68,7 @@ func (d *shutdown) exchange() {
 		d.packets = nil
 
 		for _, p := range packets {
-			receiverHasLeft := d.haveLeft && d.nodes.has(int(p.to+1))
+			receiverHasLeft := d.haveLeft && d.nodes.Has(int(p.to+1))
 			if trip == maxShutdownTrips || s.faults.isPaused(p.to) || receiverHasLeft {
 				s.lose(p.from, p.to, &p.packet)
 			} else {

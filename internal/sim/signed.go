@@ -3,10 +3,11 @@ package sim
 import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/signing"
+	"gossip/internal/model/runspec"
 )
 
 // signerOf returns the signer for the nodes of a run, or nil if the run is not signed.
-func signerOf(cfg Config) gossip.Signer {
+func signerOf(cfg runspec.Config) gossip.Signer {
 	if !cfg.Signed {
 		return nil
 	}

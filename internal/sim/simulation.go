@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
@@ -13,7 +14,7 @@ import (
 //
 // Within this package, a node is usually identified by its index, which is its ID minus 1.
 type simulation struct {
-	cfg     Config
+	cfg     runspec.Config
 	n       int           // the number of nodes
 	epoch   time.Duration // virtual time of the start, since 1970
 	now     int64         // ns since the start
@@ -79,7 +80,7 @@ const (
 const epochStart = 1_700_000_000 * time.Second
 
 // prepare sets up a run. It reuses the memory of the previous run.
-func (s *simulation) prepare(ctx context.Context, cfg Config) error {
+func (s *simulation) prepare(ctx context.Context, cfg runspec.Config) error {
 	s.cfg = cfg
 	s.n = cfg.Graph.Len()
 	s.now = 0
@@ -124,7 +125,7 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 }
 
 // epochOf returns the virtual time at which a run starts, since 1970.
-func epochOf(cfg Config) time.Duration {
+func epochOf(cfg runspec.Config) time.Duration {
 	length := cfg.Protocol.RoundLength()
 	epoch := (epochStart + length - 1) / length * length // rounded up to a multiple of the round length
 
@@ -190,7 +191,7 @@ const onePathFrom = 20_000
 // pathsKept returns how many paths a node keeps for each message; 0 means the core's default. In a large network a node
 // keeps only one path, because the paths of duplicates would take much of the memory, and results need only the number
 // of duplicates. The exception is a protocol that relays duplicates, such as repeated flooding: it needs their paths.
-func pathsKept(cfg Config, nodes int) int {
+func pathsKept(cfg runspec.Config, nodes int) int {
 	if nodes >= onePathFrom && !cfg.Protocol.Info().RelaysDuplicates {
 		return 1
 	}

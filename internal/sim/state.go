@@ -1,32 +1,17 @@
 package sim
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
 )
-
-// Write is a change of the shared state by a client. A dead node does not accept it, and no node accepts a write to a
-// key that holds another kind of value.
-type Write struct {
-	At   time.Duration // since the start of the run
-	Node int
-	crdt.Write
-}
-
-// Check reports what is wrong with the write in a run of n nodes.
-func (w Write) Check(n int) error {
-	if w.Node < 1 || w.Node > n || w.At < 0 {
-		return fmt.Errorf("a write needs a node ID from 1 to %d and a time that is not negative", n)
-	}
-	return w.Write.Check()
-}
 
 // sharing tracks the shared state in a run that has writes. Times are in ns since the start.
 type sharing struct {
@@ -37,7 +22,7 @@ type sharing struct {
 	lastDisagreement int64 // when peersDisagree was last true
 }
 
-func (s *simulation) write(i uint32, w *Write) {
+func (s *simulation) write(i uint32, w *runspec.Write) {
 	s.sharing.submitted++
 	if !s.faults.silent(i) {
 		s.step(i, gossip.Event{Kind: gossip.Write, Write: &w.Write})
@@ -159,7 +144,7 @@ func (s *simulation) commonState() (common crdt.Hash, most int) {
 }
 
 // setStateMetrics sets the metrics of the shared state, and corrects r.End, which considers only the messages.
-func (s *simulation) setStateMetrics(r *Result) {
+func (s *simulation) setStateMetrics(r *measure.Result) {
 	if len(s.cfg.Writes) == 0 {
 		return
 	}

@@ -8,22 +8,23 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // largeWrites returns writes of 60 kB at node 1, one in each period, to some keys in turn. Each value starts
 // with the number of its write.
-func largeWrites(count, keys int, period time.Duration) (writes []Write) {
+func largeWrites(count, keys int, period time.Duration) (writes []runspec.Write) {
 	padding := strings.Repeat("x", 60_000)
 	for i := range count {
 		w := crdt.Write{Op: crdt.Set, Key: fmt.Sprint("k", i%keys), Value: fmt.Sprint(i, " ", padding)}
-		writes = append(writes, Write{time.Duration(i) * period, 1, w})
+		writes = append(writes, runspec.Write{At: time.Duration(i) * period, Node: 1, Write: w})
 	}
 	return writes
 }
@@ -76,7 +77,7 @@ func TestStateReachesAllPeersOfAHub(t *testing.T) {
 	for _, kind := range []string{"star", "hubs", "full"} {
 		cfg := withFaults(t, newProtocol(t, "dedup"), kind, 1500, 1)
 		cfg.Messages = nil
-		cfg.Writes = []Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 50*ms, 2, "set other v")}
+		cfg.Writes = []runspec.Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 50*ms, 2, "set other v")}
 		r := run(t, cfg)
 		took, agree := r.Value("t_agree")
 		assert.True(t, agree && r.End == trace.Covered && took < 3, "%s: %v after %v s", kind, r.End, took)
@@ -84,7 +85,7 @@ func TestStateReachesAllPeersOfAHub(t *testing.T) {
 }
 
 func TestADeletedCounterStaysDeleted(t *testing.T) {
-	writes := []Write{
+	writes := []runspec.Write{
 		writeAt(t, 0, 2, "add hits 100"), writeAt(t, 2*time.Second, 2, "add hits 20"),
 		writeAt(t, 3*time.Second, 1, "delete hits"), writeAt(t, 4*time.Second, 2, "add hits 1"),
 	}

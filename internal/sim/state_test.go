@@ -7,32 +7,33 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
-func writeAt(t testing.TB, at time.Duration, node int, text string) Write {
+func writeAt(t testing.TB, at time.Duration, node int, text string) runspec.Write {
 	w, err := crdt.ParseWrite(strings.Fields(text))
 	require.NoError(t, err)
-	return Write{at, node, w}
+	return runspec.Write{At: at, Node: node, Write: w}
 }
 
 // withWrites returns a run on a circle without messages.
-func withWrites(t testing.TB, n int, writes []Write, faults ...string) Config {
+func withWrites(t testing.TB, n int, writes []runspec.Write, faults ...string) runspec.Config {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "circular", n, 1, faults...)
 	cfg.Messages, cfg.Writes = nil, writes
 	return cfg
 }
 
 // agreed makes a run, and returns the keys on which all nodes agree in the end.
-func agreed(t *testing.T, cfg Config) string {
+func agreed(t *testing.T, cfg runspec.Config) string {
 	t.Helper()
 	w := NewWorker()
 	r, err := w.Run(t.Context(), cfg)
@@ -101,13 +102,13 @@ func TestStateAfterStorms(t *testing.T) {
 func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 	rng := rand.New(rand.NewPCG(seed, 2))
 	n := 4 + rng.IntN(12)
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(t, "powerlaw", n, seed), Protocol: protocol, Seed: seed, Faults: randomFaults(rng, n),
 		Network: link.Settings{Latency: link.Uniform(ms, 40*ms)}, Budget: 1500, Grace: 300 * ms,
 		ThroughWire: seed%2 == 0,
 	}
 	if protocol.Info().SpreadsMessages() {
-		cfg.Messages = []Message{{At: 2 * time.Second, Origin: 1}}
+		cfg.Messages = []runspec.Message{{At: 2 * time.Second, Origin: 1}}
 	}
 	if !protocol.HasMembership() && protocol.Info().SpreadsMessages() && seed%3 == 0 {
 		cfg.Messages = nil // most protocols do not make up for loss
@@ -150,7 +151,7 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 
 func TestDeletedKeysStayDeleted(t *testing.T) {
 	const hour = time.Hour
-	writes := []Write{
+	writes := []runspec.Write{
 		writeAt(t, 0, 1, "set color green"), writeAt(t, 0, 1, "add-element team bob"),
 		writeAt(t, 0, 2, "add-element team eve"),
 		writeAt(t, time.Minute, 5, "delete color"), writeAt(t, time.Minute, 6, "remove-element team bob"),
@@ -184,8 +185,8 @@ func TestDeletedKeysStayDeleted(t *testing.T) {
 	}
 }
 
-func blueThenDeleted(t *testing.T, deleter int) []Write {
-	return []Write{
+func blueThenDeleted(t *testing.T, deleter int) []runspec.Write {
+	return []runspec.Write{
 		writeAt(t, time.Second, 1, "set color blue"), writeAt(t, 2*time.Second, deleter, "delete color"),
 	}
 }
@@ -214,7 +215,7 @@ func TestEqualDigestsWithOtherEntries(t *testing.T) {
 
 // Only node 2 has the first addition when node 1 comes back, and is out of reach.
 func TestARestartLosesNoIncrement(t *testing.T) {
-	writes := []Write{
+	writes := []runspec.Write{
 		writeAt(t, time.Second, 1, "add visits 5"), writeAt(t, 5*time.Second, 1, "add visits 2"),
 	}
 	assert.Equal(t, "visits=7", agreed(t, withWrites(t, 4, writes,
@@ -222,7 +223,7 @@ func TestARestartLosesNoIncrement(t *testing.T) {
 }
 
 func TestTheSenderRestartsBetweenTwoParts(t *testing.T) {
-	var writes []Write
+	var writes []runspec.Write
 	for i := range 200 {
 		writes = append(writes, writeAt(t, 0, 1, fmt.Sprintf("set k%03d v", i)))
 	}
@@ -253,7 +254,7 @@ func TestEachEntryComesOnce(t *testing.T) {
 
 // A node that hears a peer but is not heard by it must not wait for that one.
 func TestAStuckPullHoldsNobodyUp(t *testing.T) {
-	cfg := withWrites(t, 4, []Write{writeAt(t, 0, 1, "set k v")}, "cut 2 -> 1 from 0s")
+	cfg := withWrites(t, 4, []runspec.Write{writeAt(t, 0, 1, "set k v")}, "cut 2 -> 1 from 0s")
 	r := run(t, cfg)
 	took, agree := r.Value("t_agree")
 	assert.True(t, agree && took < 1.5, "%v s", took)
@@ -261,7 +262,7 @@ func TestAStuckPullHoldsNobodyUp(t *testing.T) {
 
 // The writes come faster than one part a round trip, and go on for 20 s.
 func TestAPullEndsWhileWritesGoOn(t *testing.T) {
-	cfg := withWrites(t, 3, []Write{writeAt(t, 5*time.Second, 1, "set color green")})
+	cfg := withWrites(t, 3, []runspec.Write{writeAt(t, 5*time.Second, 1, "set color green")})
 	for i := range 200 {
 		text := fmt.Sprintf("set k%d %s", i%4, strings.Repeat("x", 60_000))
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(i)*100*ms, 1, text))
@@ -276,13 +277,13 @@ func TestAPullEndsWhileWritesGoOn(t *testing.T) {
 }
 
 func TestSlowLinksAreNoObstacle(t *testing.T) {
-	cfg := withWrites(t, 3, []Write{writeAt(t, 0, 1, "set k v")})
+	cfg := withWrites(t, 3, []runspec.Write{writeAt(t, 0, 1, "set k v")})
 	cfg.Network.Latency = link.Uniform(20*time.Second, 21*time.Second)
 	assert.Equal(t, "k=v", agreed(t, cfg))
 }
 
 func TestStateInRoundsAndInParts(t *testing.T) {
-	cfg := withWrites(t, 10, []Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 0, 1, "add k 1")})
+	cfg := withWrites(t, 10, []runspec.Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 0, 1, "add k 1")})
 	cfg.Network, cfg.Rounds.Synchronous = link.Settings{}, true
 	requireFigures(t, figures{"agreement": 1, "t_agree": 5}, run(t, cfg))
 

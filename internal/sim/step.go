@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
@@ -109,7 +110,7 @@ func (s *simulation) schedule(t nodeTimer, at int64) {
 
 // sendsDirectly reports whether every packet of a run goes straight to the carrier: nothing observes, holds,
 // loses or duplicates it.
-func sendsDirectly(cfg Config) bool {
+func sendsDirectly(cfg runspec.Config) bool {
 	return cfg.Observer == nil &&
 		!cfg.ThroughWire &&
 		len(cfg.Faults) == 0 &&

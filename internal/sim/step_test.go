@@ -5,13 +5,14 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
 )
 
 func TestSendingDirectlyChangesNoResult(t *testing.T) {
@@ -24,9 +25,9 @@ func TestSendingDirectlyChangesNoResult(t *testing.T) {
 		}
 	}
 	for name, protocol := range protocols {
-		direct := Config{
+		direct := runspec.Config{
 			Graph: graph(t, topology.Random, 12, 1), Protocol: protocol, Seed: 1,
-			Network: link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
+			Network: link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Messages: []runspec.Message{{Origin: 1}},
 		}
 		observed := direct
 		observed.Observer = trace.ObserverFunc(func(trace.Record) {})

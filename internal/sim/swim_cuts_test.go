@@ -8,11 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/internal/core/gossip"
-	"gossip/internal/test/testenv"
 )
 
 func (x *stage) peersOf(id gossip.NodeID) []int { return gossip.PeerIDs(x.nodes[id-1].Peers()) }
@@ -44,7 +45,7 @@ func TestSwimReplacesSilentLinks(t *testing.T) {
 		t.Run(fmt.Sprint(row), func(t *testing.T) {
 			x := newStage(t, over(t, "swim", "dedup", ""), row.nodes, row.nodes)
 			before, cut := x.overlay(), x.cutPeers(row.inward, row.outward)
-			x.cfg.Messages = []Message{{Origin: 1}, {Origin: 2}}
+			x.cfg.Messages = []runspec.Message{{Origin: 1}, {Origin: 2}}
 			x.tally.prepare(&x.simulation)
 			x.publish(0, 0)
 			x.publish(1, 1)
@@ -95,7 +96,7 @@ func TestSwimChecksCostLittle(t *testing.T) {
 		cfg := withFaults(t, over(t, "swim", "dedup", "sync=0"), "full", 30, 1)
 		cfg.Messages, cfg.Until, cfg.Settle = nil, time.Minute, new(30*time.Second)
 		for i := range time.Duration(messages) {
-			cfg.Messages = append(cfg.Messages, Message{At: i * time.Second, Origin: 1})
+			cfg.Messages = append(cfg.Messages, runspec.Message{At: i * time.Second, Origin: 1})
 		}
 		r := run(t, cfg)
 		packets, _ := r.Value("member_load")
@@ -141,7 +142,7 @@ func TestSwimConnectsAnyConnectedGraph(t *testing.T) {
 		} {
 			protocol := over(t, "swim", "dedup", fmt.Sprint("rings=", 1+seed%2))
 			cfg := withFaults(t, protocol, "full", n, uint64(seed), cutsAllBut(n, works)...)
-			cfg.Messages, cfg.Until = []Message{{Origin: 1}, {At: 90 * time.Second, Origin: n}}, 2*time.Minute
+			cfg.Messages, cfg.Until = []runspec.Message{{Origin: 1}, {At: 90 * time.Second, Origin: n}}, 2*time.Minute
 			r := run(t, cfg)
 			coverage, _ := r.Value("coverage")
 			parts, _ := r.Value("components")

@@ -7,17 +7,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/hyparview"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/membership/view"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // stage is a simulation that a test moves on by hand, and into which it forges packets.
@@ -31,7 +32,7 @@ type stage struct {
 // newStage starts nodes 1 to founders, which know each other. The ids up to largest are free.
 func newStage(t *testing.T, protocol *gossip.Protocol, founders, largest int) *stage {
 	x := &stage{T: t}
-	require.NoError(t, x.prepare(t.Context(), Config{
+	require.NoError(t, x.prepare(t.Context(), runspec.Config{
 		Graph: graph(t, "full", largest, 1), Protocol: protocol, Seed: 1, ThroughWire: true,
 		Network: link.Settings{Latency: link.Uniform(ms, ms)}, Faults: make(fault.Timeline, 1),
 		Observer: trace.ObserverFunc(func(r trace.Record) { x.records = append(x.records, r) }),

@@ -6,6 +6,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/protocol"
 )
 
@@ -80,10 +81,6 @@ type delivery struct {
 	hop  int32
 }
 
-// skipBytesFrom is a number of nodes. In a network of this size or larger, the bytes of aggregation packets are not
-// counted, because formatting the numbers in these packets would take longer than everything else.
-const skipBytesFrom = 10_001
-
 func (t *tally) prepare(s *simulation) {
 	*t = tally{
 		sim:               s,
@@ -95,7 +92,7 @@ func (t *tally) prepare(s *simulation) {
 		deliveries:        t.deliveries[:0],
 		deliveryMessages:  t.deliveryMessages[:0],
 		deliveriesAtCrash: map[uint32]int32{},
-		skipBytes:         s.n >= skipBytesFrom,
+		skipBytes:         s.n >= measure.SkipBytesFrom,
 		warmingUp:         s.cfg.Warmup > 0,
 		countsChanged:     s.cfg.MeasuresChangedTexts(),
 		longSizes:         map[longText]int{},

@@ -4,12 +4,13 @@ import (
 	"time"
 
 	"gossip/internal/base/version"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
 // NewTraceHeader returns the header for the trace of a run. spec describes the graph of the run.
-func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
+func NewTraceHeader(cfg runspec.Config, spec topology.Spec) trace.Header {
 	h := trace.NewHeader(cfg.Graph, spec, cfg.Network)
 	h.Seed = cfg.Seed
 	h.Signed = cfg.Signed
@@ -46,7 +47,7 @@ func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 }
 
 // NewHasher returns a Hasher for one run of cfg.
-func NewHasher(cfg Config) *trace.Hasher {
+func NewHasher(cfg runspec.Config) *trace.Hasher {
 	round := time.Duration(0)
 	if cfg.Rounds.Synchronous {
 		round = cfg.Protocol.RoundLength()

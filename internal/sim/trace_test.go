@@ -16,15 +16,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 var update = flag.Bool("update", false, "write the golden traces anew")
@@ -42,7 +43,7 @@ func readTrace(text string) error {
 }
 
 // traceOf makes a run and returns its trace.
-func traceOf(t testing.TB, w *Worker, cfg Config) string {
+func traceOf(t testing.TB, w *Worker, cfg runspec.Config) string {
 	t.Helper()
 	var out bytes.Buffer
 	writer, err := trace.NewWriter(&out, NewTraceHeader(cfg, topology.Spec{Kind: "circular"}))
@@ -55,7 +56,7 @@ func traceOf(t testing.TB, w *Worker, cfg Config) string {
 }
 
 // tracedRuns returns runs of many kinds.
-func tracedRuns(t testing.TB) map[string]Config {
+func tracedRuns(t testing.TB) map[string]runspec.Config {
 	t.Helper()
 	circle, hundred := graph(t, "circular", 8, 0), graph(t, topology.Random, 100, 7)
 	uniform := link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)}
@@ -71,18 +72,18 @@ func tracedRuns(t testing.TB) map[string]Config {
 	}
 	timeline, err := plan.Timeline(100, 3)
 	require.NoError(t, err)
-	several := []Message{
+	several := []runspec.Message{
 		{Origin: 1, Text: "a \"quoted\" \\ täxt 🦊\n\u202e"},
 		{At: 900 * time.Millisecond, Origin: 50, Relays: 2},
 		{At: 3 * time.Second, Origin: 7},
 	}
-	runs := map[string]Config{
+	runs := map[string]runspec.Config{
 		"flood": {Graph: circle, Protocol: newProtocol(t, "flood"), Seed: 7, Network: uniform,
-			Messages: []Message{{Origin: 1}}},
+			Messages: []runspec.Message{{Origin: 1}}},
 		"rumor": synchronous(t, 50, "rumor", "k", "2"),
 	}
 	for _, p := range catalog.Protocols() {
-		cfg := Config{
+		cfg := runspec.Config{
 			Graph: hundred, Protocol: newProtocol(t, p.Name), Seed: 7, Network: lossy, Faults: timeline,
 			Messages: several, Until: 20 * time.Second,
 		}
@@ -157,7 +158,7 @@ func TestLongTracesAreRead(t *testing.T) {
 }
 
 // underway counts the packets in flight at the end of a run.
-func underway(t *testing.T, cfg Config) int {
+func underway(t *testing.T, cfg runspec.Config) int {
 	w := NewWorker()
 	_, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)
@@ -234,10 +235,10 @@ func (b *brokenLater) Write(p []byte) (int, error) {
 
 // BenchmarkHasher measures what the hash costs per event.
 func BenchmarkHasher(b *testing.B) {
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph: graph(b, topology.Random, 10_000, 7), Protocol: newProtocol(b, "flood"),
 		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
-		Messages: []Message{{Origin: 1}},
+		Messages: []runspec.Message{{Origin: 1}},
 	}
 	for _, on := range []bool{false, true} {
 		b.Run(fmt.Sprint(on), func(b *testing.B) {

@@ -12,6 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/protocol"
 	"gossip/topology"
@@ -62,7 +64,7 @@ func trySuspect(p *gossip.Protocol) error {
 	single.Messages = cfg.Messages[:min(1, len(cfg.Messages))] // with one message, runTrial sees an early end
 
 	var outcomes [4]string
-	for i, cfg := range []Config{cfg, cfg, separate, single} {
+	for i, cfg := range []runspec.Config{cfg, cfg, separate, single} {
 		if outcomes[i], err = runTrial(cfg); err != nil {
 			return err
 		}
@@ -117,7 +119,7 @@ const (
 
 // trialConfig returns a run on a small random graph with latency and loss, in which three nodes publish two messages
 // each.
-func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
+func trialConfig(p *gossip.Protocol, nodes int) (runspec.Config, error) {
 	const messages = 6
 	degree := min(max(p.Info().Degree, 6), nodes-1)
 	if p.Info().Multicasts {
@@ -130,7 +132,7 @@ func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
 		Values: map[string]float64{"degree": float64(degree)},
 	})
 
-	cfg := Config{
+	cfg := runspec.Config{
 		Graph:    graph,
 		Protocol: p,
 		Seed:     1,
@@ -138,7 +140,7 @@ func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
 		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.1},
 	}
 	for i := range messages {
-		cfg.Messages = append(cfg.Messages, Message{Origin: 1 + i/2, At: time.Duration(i) * time.Millisecond})
+		cfg.Messages = append(cfg.Messages, runspec.Message{Origin: 1 + i/2, At: time.Duration(i) * time.Millisecond})
 	}
 	if isOnlyMembershipAdded(p) {
 		cfg = forMembership(cfg)
@@ -147,13 +149,13 @@ func trialConfig(p *gossip.Protocol, nodes int) (Config, error) {
 }
 
 // runTrial makes one run, and returns its outcome as a text: the hash of the trace, and the protocol's own metrics.
-func runTrial(cfg Config) (string, error) {
+func runTrial(cfg runspec.Config) (string, error) {
 	s := new(simulation)
 	ctx := context.Background()
 	hasher := NewHasher(cfg)
 	cfg.Observer = hasher
 
-	r, err := s.runAndCheck(ctx, cfg, func(r Result) error {
+	r, err := s.runAndCheck(ctx, cfg, func(r measure.Result) error {
 		if r.End == trace.Quiet && s.active.tracked {
 			return s.checkIsDone(ctx)
 		}
@@ -162,7 +164,7 @@ func runTrial(cfg Config) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprint(hasher.Hex(), r.others), nil
+	return fmt.Sprint(hasher.Hex(), r.Others()), nil
 }
 
 // checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.

@@ -8,6 +8,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 )
 
 // This file finds global variables of a user's protocol. A protocol that resets them at the start gives the same
@@ -16,7 +18,7 @@ import (
 
 // runPaused makes a run, and calls meanwhile while its messages are still spreading. It returns the outcome as a text:
 // the hash of the trace, and the protocol's own metrics. It is an error if meanwhile changes these metrics.
-func runPaused(cfg Config, meanwhile func() error) (string, error) {
+func runPaused(cfg runspec.Config, meanwhile func() error) (string, error) {
 	s := new(simulation)
 	ctx := context.Background()
 	hasher := NewHasher(cfg)
@@ -25,7 +27,7 @@ func runPaused(cfg Config, meanwhile func() error) (string, error) {
 
 	var before string
 	var isRepeatable bool // false if Measure is not deterministic, which Try reports as such
-	_, err := s.runAndCheck(ctx, cfg, func(Result) error {
+	_, err := s.runAndCheck(ctx, cfg, func(measure.Result) error {
 		before = s.measuredText()
 		isRepeatable = s.measuredText() == before
 		return nil

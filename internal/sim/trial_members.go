@@ -3,6 +3,7 @@ package sim
 import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 )
@@ -34,7 +35,7 @@ func suspectOf(p *gossip.Protocol) string {
 
 // forMembership changes the configuration of a trial so that it tests a membership. The trial has no loss, so that the
 // guard can insist on mutual views, and so that packets which answer each other go on forever.
-func forMembership(cfg Config) Config {
+func forMembership(cfg runspec.Config) runspec.Config {
 	const settlePeriods, periods = 3, 30
 
 	period := cfg.Protocol.Period()

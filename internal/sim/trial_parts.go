@@ -6,11 +6,13 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 )
 
 // tryParts makes a trial run, and returns an error if some node receives enough parts, but none delivers a message.
-func tryParts(cfg Config) error {
+func tryParts(cfg runspec.Config) error {
 	if !cfg.Protocol.Info().SendsParts() {
 		return nil
 	}
@@ -64,7 +66,7 @@ func (w *partWatch) addPart(node gossip.NodeID, p *gossip.Packet) {
 }
 
 // check returns the error of tryParts at the end of the run.
-func (w *partWatch) check(Result) error {
+func (w *partWatch) check(measure.Result) error {
 	if w.hasDelivery || w.enough == nil {
 		return nil
 	}

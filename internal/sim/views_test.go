@@ -6,12 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/view"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // requireConnected runs dedup over HyParView for some time, with each of some seeds.
@@ -57,7 +58,7 @@ func TestHyParViewUsesTheOnlyLinksThatWork(t *testing.T) {
 }
 
 // urgentRequests counts the requests since a time that may displace a peer.
-func urgentRequests(t *testing.T, cfg Config, since time.Duration) (count int) {
+func urgentRequests(t *testing.T, cfg runspec.Config, since time.Duration) (count int) {
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind == trace.Sent && r.At >= since && r.Packet.Kind == view.Neighbor &&
 			r.Packet.Control.Members.Number > 0 {

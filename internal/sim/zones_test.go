@@ -4,12 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestZonesOnALine(t *testing.T) {
@@ -17,9 +18,9 @@ func TestZonesOnALine(t *testing.T) {
 	require.NoError(t, err)
 	dedup, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
-	cfg := Config{Graph: graph, Protocol: dedup, Zones: []int{0, 0, 1, 1},
+	cfg := runspec.Config{Graph: graph, Protocol: dedup, Zones: []int{0, 0, 1, 1},
 		Network:  link.Settings{Latency: link.Constant(time.Second), Between: link.Constant(time.Minute)},
-		Messages: []Message{{Origin: 1}, {Origin: 1, At: 5 * time.Minute}}, Warmup: 1}
+		Messages: []runspec.Message{{Origin: 1}, {Origin: 1, At: 5 * time.Minute}}, Warmup: 1}
 	w := NewWorker()
 	value := func(metric string) float64 {
 		r, err := w.Run(t.Context(), cfg)

@@ -67,7 +67,7 @@ and marked with "about", unless you pass --exact.
 			given.noteSeed(c)
 
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
-				return measure(spec, exact)
+				return measureGraph(spec, exact)
 			})
 			if err != nil {
 				return err
@@ -84,8 +84,8 @@ and marked with "about", unless you pass --exact.
 	return cmd
 }
 
-// measure generates the graph and describes it, which can take minutes.
-func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
+// measureGraph generates the graph and describes it, which can take minutes.
+func measureGraph(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 	generate := topology.Generate
 	if spec.Kind == topology.File { // unlike Generate, Load accepts a graph that is not connected
 		generate = func(s topology.Spec) (*topology.Graph, error) { return topology.Load(s.Path, s.File) }

@@ -15,6 +15,7 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/testenv"
@@ -39,8 +40,8 @@ func TestLongWhoRepairsLoss(t *testing.T) {
 				g, err := topology.Generate(topology.Spec{Kind: topology.Random, N: 50,
 					Values: map[string]float64{"degree": 3}, Seed: seed})
 				require.NoError(t, err)
-				result, err := sim.Run(t.Context(), sim.Config{
-					Graph: g, Protocol: protocol, Seed: seed, Messages: []sim.Message{{Origin: 1}},
+				result, err := sim.Run(t.Context(), runspec.Config{
+					Graph: g, Protocol: protocol, Seed: seed, Messages: []runspec.Message{{Origin: 1}},
 					Network: link.Settings{Latency: link.Constant(10 * time.Millisecond), Loss: .3},
 				})
 				require.NoError(t, err)

@@ -4,22 +4,22 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // metricsResult has the metrics that the protocol and the membership of a running network define.
 type metricsResult struct {
 	Metrics map[string]float64 `json:"metrics"`
 
-	means sim.Result // the same values as Metrics, with their units and in the order of the table
-	nodes int        // the number of honest nodes that have reported metrics
+	means measure.Result // the same values as Metrics, with their units and in the order of the table
+	nodes int            // the number of honest nodes that have reported metrics
 }
 
 // newMetricsResult computes the mean of each metric, as a simulation does. honest holds the metrics of each honest
 // node.
 func newMetricsResult(honest []map[string]float64) *metricsResult {
 	r := &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
-	r.means.SetMeasurements(sim.Request{}, slices.All(honest))
+	r.means.SetMeasurements(measure.Request{}, slices.All(honest))
 	for m, value := range r.means.Values {
 		r.Metrics[m.Name] = value
 	}

@@ -18,7 +18,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/statedir"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/test/testenv"
 )
 
@@ -104,7 +104,7 @@ func TestHelpDescribesEveryCommandAndTopic(t *testing.T) {
 func TestHelpDefinesEveryMetricOnce(t *testing.T) {
 	t.Parallel()
 	_, help, _ := execute(t, "help", "simulate-metrics")
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		assert.Equal(t, 1, strings.Count(help, "\n  "+m.Name+" ")+strings.Count(help, "\n  "+m.Name+"\n"), m.Name)
 	}
 }

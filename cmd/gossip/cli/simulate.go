@@ -15,9 +15,9 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/real/proc"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 	"gossip/internal/web"
@@ -173,7 +173,7 @@ func completeAgainst(cmd *cobra.Command, args []string, word string) ([]cobra.Co
 
 func completeMetrics(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		if !m.IsObserved() || isObservable(cmd) {
 			words = append(words, cobra.CompletionWithDesc(m.Name, m.Doc))
 		}

@@ -8,16 +8,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 )
 
 // metricGroup holds the metrics that the same kinds of run report.
 type metricGroup struct {
 	title   string
 	prefix  string // a prefix of the metrics' definitions that the title makes redundant
-	metrics []sim.Metric
+	metrics []measure.Metric
 }
 
 // metricGroups returns the metrics of the simulator, each in one group. It omits those of observers.
@@ -43,7 +43,7 @@ func metricGroups() []metricGroup {
 		ownedByPlugin: {title: "Single protocols and memberships"},
 	}
 
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		var group *metricGroup
 		switch {
 		case m.IsObserved():
@@ -96,14 +96,14 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		}
 	}
 	help := strings.Join(parts, "")
-	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, measure.Metrics())
 }
 
 // observerHelp lists the metrics and the parameters of an observer.
 func observerHelp(observer gossip.ObserverInfo) string {
 	help := "\nObserver " + observer.Name + ", which measures the whole network in any simulation:\n\n"
 	for _, declared := range observer.Metrics {
-		m, _ := sim.LookupMetric(declared.Name)
+		m, _ := measure.LookupMetric(declared.Name)
 		help += metricEntry(m)
 	}
 
@@ -116,7 +116,7 @@ func observerHelp(observer gossip.ObserverInfo) string {
 	return help
 }
 
-func metricEntry(m sim.Metric) string {
+func metricEntry(m measure.Metric) string {
 	definition := m.Doc
 	if m.Unit != "" {
 		definition += " [" + m.Unit + "]"
@@ -125,9 +125,9 @@ func metricEntry(m sim.Metric) string {
 }
 
 // rowsText lists the kinds of rows that a metric has, as in " (per time, node)".
-func rowsText(m sim.Metric) string {
+func rowsText(m measure.Metric) string {
 	var kinds []string
-	for _, per := range []sim.Per{sim.PerTime, sim.PerNode, sim.PerMessage} {
+	for _, per := range []measure.Per{measure.PerTime, measure.PerNode, measure.PerMessage} {
 		if m.HasRows(per) {
 			kinds = append(kinds, string(per))
 		}

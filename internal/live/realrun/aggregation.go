@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -44,7 +46,7 @@ func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
 // findTrueValue returns the mean, the sum or the median of the inputs, which are the IDs of the nodes. Only the
 // protocol knows which of them it computes, so the value comes from the first moment of a simulation.
 func (p *processes) findTrueValue(ctx context.Context) (float64, error) {
-	simulated, err := sim.Run(ctx, sim.Config{Graph: p.Graph, Protocol: p.Protocol, Until: time.Nanosecond})
+	simulated, err := sim.Run(ctx, runspec.Config{Graph: p.Graph, Protocol: p.Protocol, Until: time.Nanosecond})
 	trueValue, _ := simulated.Value("true_value")
 	return trueValue, err
 }
@@ -61,13 +63,13 @@ func estimatesOf(reports []nodeReport) []float64 {
 }
 
 // setEstimates sets the metrics of the estimates in the reports.
-func (p *processes) setEstimates(r *sim.Result, reports []nodeReport) {
+func (p *processes) setEstimates(r *measure.Result, reports []nodeReport) {
 	if len(reports) == 0 {
 		return
 	}
 
 	nodes := p.valuesOf(reports, func(n nodeReport) (float64, bool) { return valueOf(n.Estimate) })
-	always := sim.Request{Metrics: []sim.Metric{scenario.MetricNamed("estimate")}} // every run has the mean
+	always := measure.Request{Metrics: []measure.Metric{scenario.MetricNamed("estimate")}} // every run has the mean
 	r.SetNodeValue(always, "estimate", nodes)
 	r.SetNodeValue(p.Request, "estimate", nodes)
 	r.Set("true_value", p.trueValue)
@@ -88,7 +90,7 @@ func (p *processes) maxRelativeError(estimates []float64) (worst float64) {
 
 // rankError returns the metric "rank_error". The input of each node is its ID.
 func (p *processes) rankError(estimates []float64) float64 {
-	ids := make(sim.Ranks, p.Graph.Len())
+	ids := make(measure.Ranks, p.Graph.Len())
 	for i := range ids {
 		ids[i] = float64(i + 1)
 	}

@@ -9,6 +9,8 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -79,7 +81,7 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 // realSide configures the run in real processes.
 func (c *Comparison) realSide() (*processes, error) {
 	p := &processes{
-		Config:       sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
+		Config:       runspec.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
 		spec:         c.Topology,
 		isComparison: true,
 		timeout:      c.Timeout,
@@ -124,7 +126,7 @@ func (c *Comparison) chooseLatency(roundTrips []time.Duration) (measured time.Du
 }
 
 // drawWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
-func (c *Comparison) drawWorkload(cfg *sim.Config) error {
+func (c *Comparison) drawWorkload(cfg *runspec.Config) error {
 	c.Load.From = "all"
 	if err := c.SetWorkload(cfg); err != nil {
 		return err
@@ -137,13 +139,13 @@ func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
 // report has no metrics.
-func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
+func (c *Comparison) compare(ctx context.Context, cfg runspec.Config, real measure.Result) (Compared, error) {
 	// A search for a median counts as converged when the nodes agree, even on an inexact value. Agreement ends the
 	// run, so the nodes have agreed unless the run has expired.
 	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != trace.Expired
 	worst, _ := real.Value("relative_error") // 0 unless the protocol aggregates
 	if worst > meanTolerance && !hasAgreed {
-		r := newCompared(c, sim.Result{}, nil, nil)
+		r := newCompared(c, measure.Result{}, nil, nil)
 		r.Agree = false
 		r.Metrics = []comparedMetric{}
 		r.unconverged = &problem.Error{
@@ -169,7 +171,7 @@ func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Resul
 
 // dependsOnChance reports whether a run has random choices other than its latencies. A membership chooses its links at
 // random. The protocol or a fault makes random choices if runs with a constant latency differ.
-func (c *Comparison) dependsOnChance(ctx context.Context, cfg sim.Config) (bool, error) {
+func (c *Comparison) dependsOnChance(ctx context.Context, cfg runspec.Config) (bool, error) {
 	isUncertain := func(probability float64) bool { return probability > 0 && probability < 1 }
 	hasRandomLinks := isUncertain(cfg.Network.Loss) || isUncertain(cfg.Network.Duplicate)
 	if hasRandomLinks || c.Protocol.HasMembership() {
@@ -196,7 +198,7 @@ const schedulingDelay = 20 * time.Millisecond
 
 // withIrregularLatency returns a configuration in which packets overtake each other and the protocol's timers, as
 // they can between real processes.
-func withIrregularLatency(cfg sim.Config) sim.Config {
+func withIrregularLatency(cfg runspec.Config) runspec.Config {
 	n := cfg.Network
 	usual := link.Settings{
 		Latency:    n.Latency,
@@ -217,7 +219,7 @@ const simulatedRuns = 100
 
 // simulate repeats in the simulator what the real network did. It returns the values of each metric in all runs,
 // ascending, by the metric's name.
-func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][]float64, error) {
+func (c *Comparison) simulate(ctx context.Context, cfg runspec.Config) (map[string][]float64, error) {
 	all := make(map[string][]float64)
 	worker := sim.NewWorker()
 	for run := range simulatedRuns {
@@ -243,7 +245,8 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][
 
 // addDetection adds the metrics of failure detection to r. The real network measured them by killing some nodes after
 // its messages had spread. The simulator crashes the same nodes in a second run, which has no messages.
-func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) error {
+func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg runspec.Config,
+	r *measure.Result) error {
 	cfg.Faults = crashToDetect(cfg)
 	if cfg.Faults == nil {
 		return nil

@@ -14,9 +14,9 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/study/report"
 )
 
@@ -78,7 +78,7 @@ const (
 
 // newCompared compares the real metrics with those of the simulated runs. simulated and irregular are results of
 // Comparison.simulate, with the usual and with irregular latencies.
-func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
+func newCompared(c *Comparison, real measure.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
 		Topology:    layout.TopologyOf(c.Topology),
 		NumNodes:    c.Graph.Len(),

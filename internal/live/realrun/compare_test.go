@@ -14,6 +14,8 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -57,10 +59,10 @@ func TestMetricsAreThoseOfTheSimulator(t *testing.T) {
 			rule, err := catalog.NewProtocol(protocol, nil)
 			require.NoError(t, err)
 			log := &arrivalLog{nodes: 40, index: make(map[gossip.Key]int)}
-			result, err := sim.Run(t.Context(), sim.Config{
+			result, err := sim.Run(t.Context(), runspec.Config{
 				Graph: graph, Protocol: rule, Seed: 7, Observer: log,
 				Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond)},
-				Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: 3 * time.Second}},
+				Messages: []runspec.Message{{Origin: 1}, {Origin: 2, At: 3 * time.Second}},
 			})
 			require.NoError(t, err)
 			for i, m := range log.messages {
@@ -91,10 +93,10 @@ func TestMetricThatRacesWithATimerIsNotFixed(t *testing.T) {
 	c := &Comparison{Graph: graph}
 	c.Topology, c.Protocol = spec, rule
 	c.Links = link.Settings{Latency: link.Exponential(10 * time.Microsecond)}
-	cfg := sim.Config{Graph: graph, Protocol: rule, Network: c.Links,
-		Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: time.Second}}}
+	cfg := runspec.Config{Graph: graph, Protocol: rule, Network: c.Links,
+		Messages: []runspec.Message{{Origin: 1}, {Origin: 2, At: time.Second}}}
 
-	var real sim.Result
+	var real measure.Result
 	real.Set("coverage", 1)
 	real.Set("payload_messages", 13) // 9 flooded, 3 along the tree, and 1 for the graft
 	report, err := c.compare(t.Context(), cfg, real)
@@ -129,9 +131,11 @@ func TestRareOutcomeIsNoDifference(t *testing.T) {
 			c := &Comparison{Graph: graph}
 			c.Topology, c.Protocol = spec, rule
 			c.Links = link.Settings{Latency: link.Exponential(time.Millisecond), Loss: test.loss}
-			cfg := sim.Config{Graph: graph, Protocol: rule, Network: c.Links, Messages: []sim.Message{{Origin: 1}}}
+			cfg := runspec.Config{
+				Graph: graph, Protocol: rule, Network: c.Links, Messages: []runspec.Message{{Origin: 1}},
+			}
 
-			var real sim.Result
+			var real measure.Result
 			real.Set("coverage", 7.0/8)
 			report, err := c.compare(t.Context(), cfg, real)
 			require.NoError(t, err)
@@ -155,7 +159,7 @@ func TestVerdicts(t *testing.T) {
 	c.Topology, c.Protocol = topology.Spec{Kind: "line", N: 2}, rule
 	c.Links = link.Settings{Latency: link.Constant(time.Millisecond), Loss: 0.02}
 	simulated := map[string][]float64{"t_50": varied, "ldh": varied, "coverage": shared}
-	measured := func(values map[string]float64) (real sim.Result) {
+	measured := func(values map[string]float64) (real measure.Result) {
 		for name, value := range values {
 			real.Set(name, value)
 		}
@@ -207,7 +211,7 @@ func TestRealNodesGetTheSeedOfTheirRun(t *testing.T) {
 	protocol, err := catalog.NewProtocol("pushsum", nil)
 	require.NoError(t, err)
 
-	run := newProcesses(sim.Config{Graph: graph, Protocol: protocol, Seed: 8}, NodeOptions{})
+	run := newProcesses(runspec.Config{Graph: graph, Protocol: protocol, Seed: 8}, NodeOptions{})
 	assert.Equal(t, new(uint64(8)), run.startOptions().Seed)
 
 	for isUnseeded, want := range map[bool]*uint64{false: &spec.Seed, true: nil} {

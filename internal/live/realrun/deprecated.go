@@ -11,6 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -80,7 +81,7 @@ type messageSpread struct {
 
 // addSingleRun simulates one run, and fills the deprecated fields of a report that is otherwise complete.
 // measured is the measured latency, which the run uses as a constant latency. It is 0 if the user gave the latency.
-func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcome, measured time.Duration) error {
+func (r *Compared) addSingleRun(ctx context.Context, cfg runspec.Config, real outcome, measured time.Duration) error {
 	if measured > 0 {
 		cfg.Network.Latency = link.Constant(measured)
 	}
@@ -128,7 +129,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 
 // traceSimulation makes a simulated run, and traces its messages as real nodes do, except that duplicates are
 // counted without their paths.
-func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error) {
+func traceSimulation(ctx context.Context, cfg runspec.Config) (o outcome, err error) {
 	index := make(map[gossip.Key]int) // the position of each message in o.messages
 	isAfterCopy := false              // the previous arrival was a whole copy, so a delivery needs no parts
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {

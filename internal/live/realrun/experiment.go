@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/live/observe"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/topology"
@@ -27,7 +28,7 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 		d.Runs = 1
 	}
 
-	d.Make = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	d.Make = func(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 		began := time.Now()
 		if length := cfg.PlannedLength(); length > 0 {
 			reportProgress := func() { w.SetProgress(time.Since(began).Seconds() / length.Seconds()) }
@@ -61,7 +62,7 @@ func warmupNotes(d *experiment.Design) []string {
 	return nil
 }
 
-func newProcesses(cfg sim.Config, o NodeOptions) *processes {
+func newProcesses(cfg runspec.Config, o NodeOptions) *processes {
 	p := &processes{
 		Config:    cfg,
 		options:   o,
@@ -92,11 +93,11 @@ func (p *processes) subscriptions() map[int][]string {
 
 // Trace makes one run of an experiment in real processes. It returns the configuration of that run, and how each
 // message spread.
-func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
+func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made runspec.Config,
 	messages []observe.Traced, err error) {
 	Prepare(d, false, o)
 	// Replace the d.Make that Prepare has set with a function that keeps the configuration and the traces.
-	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	d.Make = func(ctx context.Context, _ *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 		real, err := newProcesses(cfg, o).run(ctx)
 		made = cfg
 		messages = real.messages

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/cluster/record"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // comparedCycles is the number of cycles for which the simulated and the real nodes learn when they are compared.
@@ -45,20 +45,20 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 }
 
 // setTestErrors sets the metrics of the test errors in the reports.
-func (p *processes) setTestErrors(r *sim.Result, reports []nodeReport) {
+func (p *processes) setTestErrors(r *measure.Result, reports []nodeReport) {
 	r.SetTestErrors(p.Request, p.valuesOf(reports, func(n nodeReport) (float64, bool) { return valueOf(n.TestError) }))
 }
 
 // untrainedErrors returns the test errors of models that have learned nothing. They stand for time 0, because the nodes
 // begin to learn while the network is still starting.
-func (p *processes) untrainedErrors() *sim.Result {
-	var testErrors sim.Column
+func (p *processes) untrainedErrors() *measure.Result {
+	var testErrors measure.Column
 	baseline := p.Dataset().BaselineError()
 	for _, id := range p.audience {
-		testErrors = append(testErrors, sim.Cell{ID: id, Value: baseline})
+		testErrors = append(testErrors, measure.Cell{ID: id, Value: baseline})
 	}
 
-	r := new(sim.Result)
+	r := new(measure.Result)
 	r.SetTestErrors(p.Request, testErrors.All)
 	return r
 }

@@ -14,7 +14,9 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/detection"
+	"gossip/internal/model/runspec"
 )
 
 // memberLog records the crashes and restarts of a network, and what its nodes think of each other.
@@ -24,7 +26,7 @@ type memberLog struct {
 
 	mu       sync.Mutex
 	outages  fault.Timeline // the crashes, restarts and pauses, as changes of the kinds Down, Up, Pause and Resume
-	opinions []sim.Opinion
+	opinions []detection.Opinion
 	down     map[int]bool // whether a node is down, by node ID
 
 	// seenAsGone says whether the observer's latest opinion is that the member is dead or has left.
@@ -92,7 +94,7 @@ func (l *memberLog) addEvents(events []observe.Event) error {
 		case "left":
 			state = gossip.Left
 		}
-		l.opinions = append(l.opinions, sim.Opinion{
+		l.opinions = append(l.opinions, detection.Opinion{
 			At:     l.sinceStart(e.TimeNS),
 			Node:   e.Node,
 			Member: e.Peer,
@@ -163,7 +165,7 @@ func (l *memberLog) allKnow(observers []int) bool {
 }
 
 // isAnyLiveMemberAccused reports whether a live node lists a live member as suspect, as dead or as left.
-func (l *memberLog) isAnyLiveMemberAccused(cfg sim.Config) bool {
+func (l *memberLog) isAnyLiveMemberAccused(cfg runspec.Config) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
@@ -172,7 +174,7 @@ func (l *memberLog) isAnyLiveMemberAccused(cfg sim.Config) bool {
 }
 
 // setMetrics ends the watch of the network, and sets the metrics of failure detection.
-func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
+func (l *memberLog) setMetrics(r *measure.Result, cfg runspec.Config) error {
 	end := time.Since(l.start)
 	if err := l.stop(); err != nil {
 		return err
@@ -192,9 +194,9 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 }
 
 // replay passes the outages and the opinions to a new detection, in the order of time.
-func (l *memberLog) replay(cfg sim.Config) *sim.Detection {
-	slices.SortStableFunc(l.opinions, func(a, b sim.Opinion) int { return cmp.Compare(a.At, b.At) })
-	detection := sim.NewDetection(cfg)
+func (l *memberLog) replay(cfg runspec.Config) *detection.Meter {
+	slices.SortStableFunc(l.opinions, func(a, b detection.Opinion) int { return cmp.Compare(a.At, b.At) })
+	detection := detection.NewMeter(cfg)
 
 	opinions := l.opinions
 	for _, outage := range l.outages {

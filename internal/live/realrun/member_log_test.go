@@ -12,8 +12,9 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/detection"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
 
@@ -34,7 +35,7 @@ func TestMemberLogMeasuresDetection(t *testing.T) {
 	tell(19, 2, 3, "dead", 1)
 	assert.True(t, l.allKnow([]int{1, 2}))
 
-	var r sim.Result
+	var r measure.Result
 	design, err := experiment.ParseDesign("-n", "3", "--membership", "swim")
 	require.NoError(t, err)
 	cfg, err := design.Points[0].Setup.Config(1)
@@ -67,7 +68,7 @@ func TestARunWaitsAsLongAsTheDetectorMayNeed(t *testing.T) {
 func TestACrashAfterTheLastOpinionEndsAnAccusation(t *testing.T) {
 	l := newMemberLog()
 	l.start, l.stop = l.start.Add(-time.Minute), func() error { return nil }
-	l.opinions = []sim.Opinion{{At: time.Second, Node: 1, Member: 2, State: gossip.Dead}}
+	l.opinions = []detection.Opinion{{At: time.Second, Node: 1, Member: 2, State: gossip.Dead}}
 	l.outages = fault.Timeline{{At: 5 * time.Second, Kind: fault.Down, Nodes: []int{1}}}
 
 	design, err := experiment.ParseDesign("-n", "3", "--membership", "swim")
@@ -76,10 +77,10 @@ func TestACrashAfterTheLastOpinionEndsAnAccusation(t *testing.T) {
 	require.NoError(t, err)
 	cfg.Request.Listings = true
 
-	var r sim.Result
+	var r measure.Result
 	require.NoError(t, l.setMetrics(&r, cfg))
-	dead := r.Series[sim.DeadHealthy]
-	assert.Equal(t, sim.Curve{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}, {Time: dead.End()}}, dead)
+	dead := r.Series[measure.DeadHealthy]
+	assert.Equal(t, measure.Curve{{}, {Time: 1, Value: 1}, {Time: 5, Value: 0}, {Time: dead.End()}}, dead)
 }
 
 // TestMemberLogMeasuresAnIncident pauses two of four nodes, so that the other two are the whole pool.
@@ -95,14 +96,14 @@ func TestMemberLogMeasuresAnIncident(t *testing.T) {
 	l.outages[0].At = 0
 	l.start = l.start.Add(-time.Minute)
 
-	l.opinions = []sim.Opinion{{At: 5 * time.Second, Node: 1, Member: 2, State: gossip.Dead}}
+	l.opinions = []detection.Opinion{{At: 5 * time.Second, Node: 1, Member: 2, State: gossip.Dead}}
 	assert.True(t, l.isAnyLiveMemberAccused(cfg))
-	l.opinions = append(l.opinions, sim.Opinion{At: 12 * time.Second, Node: 1, Member: 2, State: gossip.Alive})
+	l.opinions = append(l.opinions, detection.Opinion{At: 12 * time.Second, Node: 1, Member: 2, State: gossip.Alive})
 	assert.False(t, l.isAnyLiveMemberAccused(cfg))
 
-	var r sim.Result
+	var r measure.Result
 	require.NoError(t, l.setMetrics(&r, cfg))
-	assert.Equal(t, sim.Counts{2: 1}, r.Deaths.Pool)
+	assert.Equal(t, measure.Counts{2: 1}, r.Deaths.Pool)
 	recovery, _ := r.Value("t_recover")
 	assert.Equal(t, 2.0, recovery)
 }

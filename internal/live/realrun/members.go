@@ -8,12 +8,13 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 )
 
 // crashToDetect returns the crash whose detection gossip compare measures: the last eighth of the nodes crash. It
 // returns nil unless the membership has a full view, because only such a membership detects every crash.
-func crashToDetect(cfg sim.Config) fault.Timeline {
+func crashToDetect(cfg runspec.Config) fault.Timeline {
 	n := cfg.Graph.Len()
 	if !cfg.Protocol.Membership().FullView || !cfg.Protocol.Info().SpreadsMessages() || n < 2 {
 		return nil
@@ -28,7 +29,7 @@ func crashToDetect(cfg sim.Config) fault.Timeline {
 }
 
 // measureDetection kills nodes, and waits until all other nodes declare them dead, or until the timeout.
-func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, r *sim.Result) (err error) {
+func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, r *measure.Result) (err error) {
 	if p.members, err = watchMembers(ctx, p.running); err != nil {
 		return err
 	}
@@ -48,12 +49,12 @@ func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 	const usualPeriods = 100
 	periods := max(usualPeriods, protocol.LongestDetection(nodes))
 	timeoutNS := periods * float64(protocol.Period())
-	return time.Duration(min(timeoutNS, float64(sim.DefaultUntil)))
+	return time.Duration(min(timeoutNS, float64(runspec.DefaultUntil)))
 }
 
 // awaitDetection sets the metrics of failure detection. With a full view, it first waits until all responding nodes
 // have declared the crashed nodes dead, or until the timeout. A run without messages waits until p.Until instead.
-func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
+func (p *processes) awaitDetection(ctx context.Context, r *measure.Result) error {
 	if len(p.Messages) == 0 && p.Until > 0 {
 		wait.Sleep(ctx, p.Until-time.Since(p.members.start))
 		p.expired = true

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gossip/internal/live/observe"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file computes the metrics of messages from their traces.
@@ -22,7 +22,7 @@ func (o *outcome) setSpread() {
 		}
 	}
 	if live > 0 {
-		o.SetCurve(sim.DelayCurve, sim.NewDelayCurve(delays, live*len(o.messages), time.Second))
+		o.SetCurve(measure.DelayCurve, measure.NewDelayCurve(delays, live*len(o.messages), time.Second))
 	}
 
 	tally := observe.Tally(summaries...)
@@ -35,7 +35,7 @@ func (o *outcome) setSpread() {
 
 // setClassTimes sets the delivery times of urgent and of ordinary messages.
 func (p *processes) setClassTimes(o *outcome) {
-	var times sim.ClassTimes
+	var times measure.ClassTimes
 	for _, m := range o.messages {
 		// The trace cannot tell, because with NoPriority the nodes get urgent messages as ordinary messages.
 		isUrgent := p.Messages[p.indexOf[m.ID]].IsUrgent
@@ -50,7 +50,7 @@ func (p *processes) setClassTimes(o *outcome) {
 
 // setChangedTexts sets the metrics of the texts that Byzantine nodes have changed.
 func (o *outcome) setChangedTexts() {
-	var counts sim.ChangedTexts
+	var counts measure.ChangedTexts
 	for _, m := range o.messages {
 		counts.Deliveries += m.Reached
 		counts.Held += len(m.Changed)

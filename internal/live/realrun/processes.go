@@ -16,6 +16,8 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/real/client"
@@ -26,7 +28,7 @@ import (
 
 // outcome holds the results of a run in real processes.
 type outcome struct {
-	sim.Result
+	measure.Result
 	accepted   []wire.PostReply // the replies of the origins
 	messages   []observe.Traced // the traces, in the order in which the messages were accepted
 	roundTrips []time.Duration  // the durations of status requests; only in a comparison
@@ -42,7 +44,7 @@ type NodeOptions struct {
 
 // processes executes the configuration of a simulation in real processes.
 type processes struct {
-	sim.Config
+	runspec.Config
 	spec    topology.Spec // the description of the graph, for the state file and the zones
 	options NodeOptions
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
@@ -71,7 +73,7 @@ type processes struct {
 
 	pendingAt   time.Time // when a node last had messages pending; see wire.Status.Pending
 	faultsBegan time.Time // time 0 of Config.Faults, or a moment before it
-	audience    []int     // the honest subscribers, ascending; see sim.Config.Audience
+	audience    []int     // the honest subscribers, ascending; see runspec.Config.Audience
 	expired     bool      // the timeout passed before the network was quiet
 
 	start     time.Time            // time 0 of the series, the faults and the messages

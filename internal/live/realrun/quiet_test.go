@@ -12,8 +12,8 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
@@ -32,8 +32,8 @@ func startPair(t *testing.T) *processes {
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, network.Stop(context.Background())) })
 
-	p := &processes{running: network, nodes: network.Record().Nodes, timeout: time.Minute, Config: sim.Config{
-		Graph: graph, Protocol: protocol, Network: link.Settings{Loss: 0.1}, Messages: []sim.Message{{Origin: 1}}}}
+	p := &processes{running: network, nodes: network.Record().Nodes, timeout: time.Minute, Config: runspec.Config{
+		Graph: graph, Protocol: protocol, Network: link.Settings{Loss: 0.1}, Messages: []runspec.Message{{Origin: 1}}}}
 	p.key = network.Key()
 	p.audience = p.Audience()
 	require.NoError(t, p.connect(ctx))

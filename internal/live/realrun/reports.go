@@ -8,9 +8,10 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/peergraph"
 	"gossip/internal/model/spread"
 	"gossip/internal/real/client"
-	"gossip/internal/sim"
 )
 
 // This file asks the nodes for their state, and computes metrics from the replies. The sampler and the end of a run use
@@ -51,7 +52,7 @@ func (p *processes) askAll(ctx context.Context) (reports []nodeReport, _ error) 
 }
 
 // collectNodeValues asks the nodes for their final reports, and passes them to setNodeValues.
-func (p *processes) collectNodeValues(ctx context.Context, r *sim.Result) error {
+func (p *processes) collectNodeValues(ctx context.Context, r *measure.Result) error {
 	reports, err := p.askAll(ctx)
 	if err != nil {
 		return err
@@ -65,7 +66,7 @@ func (p *processes) collectNodeValues(ctx context.Context, r *sim.Result) error 
 
 // setNodeValues sets the metrics that every kind of run takes from the reports. applied has the changes that faults had
 // made by the time of the reports. setNodeValues fails only if the context ends.
-func (p *processes) setNodeValues(ctx context.Context, r *sim.Result, reports []nodeReport,
+func (p *processes) setNodeValues(ctx context.Context, r *measure.Result, reports []nodeReport,
 	applied fault.Timeline) error {
 	down, _ := outagesAfter(applied)
 	p.setViewAccuracy(r, reports, down)
@@ -78,10 +79,10 @@ func (p *processes) setNodeValues(ctx context.Context, r *sim.Result, reports []
 
 // peerGraph returns the live nodes and their peers. down has the IDs of the nodes that are not live, and applied has
 // the changes that faults have made so far.
-func (p *processes) peerGraph(reports []nodeReport, down map[int]bool, applied fault.Timeline) *sim.PeerGraph {
+func (p *processes) peerGraph(reports []nodeReport, down map[int]bool, applied fault.Timeline) *peergraph.Graph {
 	live := slices.DeleteFunc(slices.Collect(p.Graph.IDs()), func(id int) bool { return down[id] })
 	if !p.Protocol.HasMembership() { // the topology has the peers, even those of a paused node, which cannot reply
-		return sim.NewPeerGraph(live, p.Graph.NeighborIDs, applied)
+		return peergraph.New(live, p.Graph.NeighborIDs, applied)
 	}
 
 	peers := make(map[int][]int)
@@ -90,7 +91,7 @@ func (p *processes) peerGraph(reports []nodeReport, down map[int]bool, applied f
 			peers[n.Node] = append(peers[n.Node], peer.ID)
 		}
 	}
-	return sim.NewPeerGraph(live, func(id int) []int { return peers[id] }, applied)
+	return peergraph.New(live, func(id int) []int { return peers[id] }, applied)
 }
 
 // valuesOf yields the ID and the value of each honest node that has a value, and that the metrics count.
@@ -129,7 +130,7 @@ func (p *processes) ofAudience(reports []nodeReport) []nodeReport {
 }
 
 // setMeasurements sets the metrics that the protocol and the membership define for themselves.
-func (p *processes) setMeasurements(r *sim.Result, reports []nodeReport) {
+func (p *processes) setMeasurements(r *measure.Result, reports []nodeReport) {
 	if !p.MeasuresRows() {
 		return
 	}
@@ -145,7 +146,7 @@ func (p *processes) setMeasurements(r *sim.Result, reports []nodeReport) {
 }
 
 // setRejected sets the metric "rejected". The metric misses what a process had rejected before it crashed.
-func (p *processes) setRejected(r *sim.Result, reports []nodeReport) {
+func (p *processes) setRejected(r *measure.Result, reports []nodeReport) {
 	rejected := 0.0
 	for _, n := range p.ofAudience(reports) {
 		rejected += n.CopiesRejected()
@@ -154,13 +155,13 @@ func (p *processes) setRejected(r *sim.Result, reports []nodeReport) {
 }
 
 // setViewAccuracy sets what the request needs of view_accuracy. down has the IDs of the nodes that are not live.
-func (p *processes) setViewAccuracy(r *sim.Result, reports []nodeReport, down map[int]bool) {
+func (p *processes) setViewAccuracy(r *measure.Result, reports []nodeReport, down map[int]bool) {
 	if !p.Protocol.HasMembership() {
 		return
 	}
 
 	accuracyOf := func(n nodeReport) (accuracy float64, exists bool) {
-		var view sim.View
+		var view measure.View
 		if !p.Protocol.Membership().FullView {
 			for _, peer := range n.Peers {
 				view.Add(!down[peer.ID])

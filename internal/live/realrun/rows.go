@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/live/observe"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file computes from the traces how the messages have spread to single nodes, one by one, and over time.
@@ -22,21 +22,21 @@ func (p *processes) setSpreadDetails(o *outcome) {
 	o.SetNodeValue(p.Request, "duplicates", duplicatesOf(o.messages, deliveries.Nodes).All)
 
 	switch p.Request.Per {
-	case sim.PerMessage:
+	case measure.PerMessage:
 		p.addMessageRows(o)
-	case sim.PerTime:
+	case measure.PerTime:
 		p.setCoverageCurves(o)
 	}
 }
 
 // deliveriesOf returns the deliveries of messages that were traced at the same live nodes.
-func deliveriesOf(messages ...observe.Traced) sim.Deliveries {
-	all := sim.Deliveries{Messages: make([][]sim.Delivery, len(messages)), Unit: time.Second}
+func deliveriesOf(messages ...observe.Traced) measure.Deliveries {
+	all := measure.Deliveries{Messages: make([][]measure.Delivery, len(messages)), Unit: time.Second}
 	for i, m := range messages {
 		all.Nodes = append(all.Nodes, m.Missing...)
 		for _, d := range m.Deliveries {
 			all.Nodes = append(all.Nodes, d.Node)
-			all.Messages[i] = append(all.Messages[i], sim.Delivery{Node: d.Node, Hop: d.Hop, Delay: d.At()})
+			all.Messages[i] = append(all.Messages[i], measure.Delivery{Node: d.Node, Hop: d.Hop, Delay: d.At()})
 		}
 	}
 
@@ -46,7 +46,7 @@ func deliveriesOf(messages ...observe.Traced) sim.Deliveries {
 }
 
 // duplicatesOf returns the duplicates per message at each of the nodes.
-func duplicatesOf(messages []observe.Traced, nodes []int) (duplicates sim.Column) {
+func duplicatesOf(messages []observe.Traced, nodes []int) (duplicates measure.Column) {
 	counts := make(map[int]float64)
 	for _, m := range messages {
 		for _, node := range m.Live {
@@ -58,7 +58,7 @@ func duplicatesOf(messages []observe.Traced, nodes []int) (duplicates sim.Column
 	}
 
 	for _, id := range nodes {
-		duplicates = append(duplicates, sim.Cell{ID: id, Value: counts[id] / float64(len(messages))})
+		duplicates = append(duplicates, measure.Cell{ID: id, Value: counts[id] / float64(len(messages))})
 	}
 	return duplicates
 }
@@ -96,7 +96,7 @@ func (p *processes) setCoverageCurves(o *outcome) {
 		changes = append(changes, change{at: p.Faults[n-1].At})
 	}
 
-	var coverage, residue sim.Curve
+	var coverage, residue measure.Curve
 	var held, wanted float64
 	for _, c := range changes {
 		held += float64(c.held)

@@ -12,6 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/link"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -21,8 +23,8 @@ import (
 	"gossip/topology"
 )
 
-func requestOf(per sim.Per, names string) sim.Request {
-	q := sim.Request{Per: per}
+func requestOf(per measure.Per, names string) measure.Request {
+	q := measure.Request{Per: per}
 	for name := range strings.FieldsSeq(names) {
 		q.Metrics = append(q.Metrics, scenario.MetricNamed(name))
 	}
@@ -36,17 +38,17 @@ func TestRowsAreThoseOfTheSimulator(t *testing.T) {
 	dedup, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
 
-	for per, names := range map[sim.Per]string{
-		sim.PerRun:     "t t_25 t_sd hop_max coverage_min duplicates_max",
-		sim.PerNode:    "t hop coverage duplicates",
-		sim.PerMessage: "coverage t_last t_25 hop_max duplicates rmr",
-		sim.PerTime:    "coverage residue",
+	for per, names := range map[measure.Per]string{
+		measure.PerRun:     "t t_25 t_sd hop_max coverage_min duplicates_max",
+		measure.PerNode:    "t hop coverage duplicates",
+		measure.PerMessage: "coverage t_last t_25 hop_max duplicates rmr",
+		measure.PerTime:    "coverage residue",
 	} {
 		log := &arrivalLog{nodes: 40, index: make(map[gossip.Key]int)}
-		cfg := sim.Config{
+		cfg := runspec.Config{
 			Graph: graph, Protocol: dedup, Seed: 7, Observer: log, Request: requestOf(per, names),
 			Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.4},
-			Messages: []sim.Message{{Origin: 1}, {Origin: 2, At: 30 * time.Millisecond}},
+			Messages: []runspec.Message{{Origin: 1}, {Origin: 2, At: 30 * time.Millisecond}},
 		}
 		simulated, err := sim.Run(t.Context(), cfg)
 		require.NoError(t, err)
@@ -75,7 +77,7 @@ func TestRowsAreThoseOfTheSimulator(t *testing.T) {
 }
 
 // runReal makes one run as gossip run does.
-func runReal(t *testing.T, args string, more ...string) *sim.Result {
+func runReal(t *testing.T, args string, more ...string) *measure.Result {
 	t.Helper()
 	sweep, err := scenario.ParseFor(settings.Run, nil, append(strings.Fields(args), more...)...)
 	require.NoError(t, err)
@@ -88,7 +90,7 @@ func runReal(t *testing.T, args string, more ...string) *sim.Result {
 	return &runs[0].Result
 }
 
-func metricOf(t *testing.T, r *sim.Result, name string) float64 {
+func metricOf(t *testing.T, r *measure.Result, name string) float64 {
 	t.Helper()
 	value, exists := r.Value(name)
 	require.True(t, exists, name)
@@ -96,9 +98,9 @@ func metricOf(t *testing.T, r *sim.Result, name string) float64 {
 }
 
 // column returns a column whose IDs are 1, 2, ...
-func column(values ...float64) (c sim.Column) {
+func column(values ...float64) (c measure.Column) {
 	for i, value := range values {
-		c = append(c, sim.Cell{ID: i + 1, Value: value})
+		c = append(c, measure.Cell{ID: i + 1, Value: value})
 	}
 	return c
 }

@@ -8,14 +8,15 @@ import (
 	"time"
 
 	"gossip/internal/base/wait"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/study/scenario"
 )
 
 // sampler polls the nodes during a run, and records metrics over time for Result.Series. A time at which the nodes were
 // too slow to answer gets no value, because their answers would describe a later time.
 type sampler struct {
-	sim.Sampling
+	measure.Sampling
 	run    *processes
 	poller *poller
 	limit  time.Duration // the time of the last sample; 0 if the length of the run is not known beforehand
@@ -46,11 +47,11 @@ func (p *processes) startClock(ctx context.Context, start time.Time) {
 
 func newSampler(p *processes) *sampler {
 	s := &sampler{Sampling: p.Config.NewSampling(), run: p, poller: newPoller(p), ended: make(chan struct{})}
-	s.Curves = slices.DeleteFunc(s.Curves, func(c sim.SampledCurve) bool { return !scenario.IsPolled(c.Metric) })
+	s.Curves = slices.DeleteFunc(s.Curves, func(c measure.SampledCurve) bool { return !scenario.IsPolled(c.Metric) })
 
 	switch info := p.Protocol.Info(); {
 	case info.Learns():
-		s.limit = cmp.Or(p.Until, sim.DefaultLearningCycles*p.Protocol.RoundLength())
+		s.limit = cmp.Or(p.Until, runspec.DefaultLearningCycles*p.Protocol.RoundLength())
 	case info.SpreadsMessages() && p.RunsIdle():
 		s.limit = p.Until
 	}
@@ -66,12 +67,12 @@ func (s *sampler) sampleWhile(ctx, running context.Context) {
 	}
 
 	for !s.isComplete() && wait.Sleep(running, at-time.Since(s.run.start)) {
-		r := new(sim.Result)
+		r := new(measure.Result)
 		if !s.isLate(at) {
 			r = s.sample(ctx, at)
 		}
 		if s.isLate(at) && !s.IsSparse { // a learning curve prefers a late value to a gap
-			r = new(sim.Result)
+			r = new(measure.Result)
 		}
 
 		s.record(at, r)
@@ -98,13 +99,13 @@ func (s *sampler) isLate(at time.Duration) bool {
 }
 
 // sample asks the nodes, and returns the metrics as they are now. at is the current time.
-func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
+func (s *sampler) sample(ctx context.Context, at time.Duration) *measure.Result {
 	p := s.run
 	applied := changesUntil(p.Faults, at)
 	down, paused := outagesAfter(applied)
 	s.reports = s.poller.poll(ctx, func(id int) bool { return !down[id] && !paused[id] })
 
-	r := new(sim.Result)
+	r := new(measure.Result)
 	if p.Protocol.Info().Aggregates() {
 		p.setEstimates(r, s.reports)
 	}
@@ -116,7 +117,7 @@ func (s *sampler) sample(ctx context.Context, at time.Duration) *sim.Result {
 }
 
 // record adds the values of a sample to the curves.
-func (s *sampler) record(at time.Duration, r *sim.Result) {
+func (s *sampler) record(at time.Duration, r *measure.Result) {
 	for i := range s.Curves {
 		c := &s.Curves[i]
 		value, exists := r.Value(c.Metric.Name)
@@ -141,7 +142,7 @@ func (s *sampler) awaitLimit() []nodeReport {
 }
 
 // finish ends the curves, and adds them to the result. s may be nil.
-func (s *sampler) finish(ctx context.Context, r *sim.Result) {
+func (s *sampler) finish(ctx context.Context, r *measure.Result) {
 	if s == nil {
 		return
 	}

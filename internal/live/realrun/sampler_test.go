@@ -12,17 +12,18 @@ import (
 
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
 func TestAMissedSampleLeavesAGap(t *testing.T) {
-	q := requestOf(sim.PerTime, "estimate messages")
+	q := requestOf(measure.PerTime, "estimate messages")
 	s := new(sampler)
-	s.Curves = []sim.SampledCurve{{Metric: q.Metrics[0]}, {Metric: q.Metrics[1]}}
+	s.Curves = []measure.SampledCurve{{Metric: q.Metrics[0]}, {Metric: q.Metrics[1]}}
 	for i, value := range []float64{0, 10, math.NaN(), 30, 50} {
-		var r sim.Result
+		var r measure.Result
 		r.Set("estimate", value)
 		r.Set("messages", value)
 		s.record(time.Duration(i)*500*time.Millisecond, &r)
@@ -67,13 +68,13 @@ func TestViewAccuracyOfReports(t *testing.T) {
 	}
 	reports := []nodeReport{reportOf(1, "dead", 2), reportOf(2, "suspect", 3)}
 
-	for membership, want := range map[string]sim.Column{"swim": column(1, 0.5), "sampling": column(1, 0)} {
+	for membership, want := range map[string]measure.Column{"swim": column(1, 0.5), "sampling": column(1, 0)} {
 		protocol, err := catalog.NewProtocolOver(membership, "rumor", nil)
 		require.NoError(t, err)
-		q := requestOf(sim.PerNode, "view_accuracy")
-		p := &processes{Config: sim.Config{Graph: graph, Protocol: protocol, Request: q}}
+		q := requestOf(measure.PerNode, "view_accuracy")
+		p := &processes{Config: runspec.Config{Graph: graph, Protocol: protocol, Request: q}}
 
-		var r sim.Result
+		var r measure.Result
 		p.setViewAccuracy(&r, reports, map[int]bool{3: true})
 		assert.Equal(t, want, r.Rows["view_accuracy"], membership)
 	}
@@ -91,13 +92,15 @@ func TestTheGraphOfASampleComesFromTheReports(t *testing.T) {
 		}
 	}
 
-	for membership, want := range map[string]sim.Column{"static": column(2, 2, 2), "hyparview": column(2, 1, 0)} {
+	for membership, want := range map[string]measure.Column{"static": column(2, 2, 2), "hyparview": column(2, 1, 0)} {
 		protocol, err := catalog.NewProtocolOver(membership, "rumor", nil)
 		require.NoError(t, err)
-		p := &processes{Config: sim.Config{Graph: graph, Protocol: protocol, Request: requestOf(sim.PerNode, "degree")}}
+		p := &processes{
+			Config: runspec.Config{Graph: graph, Protocol: protocol, Request: requestOf(measure.PerNode, "degree")},
+		}
 
-		var r sim.Result
-		require.NoError(t, p.peerGraph(reports, map[int]bool{4: true}, nil).SetMetrics(t.Context(), r, p.Config))
+		var r measure.Result
+		require.NoError(t, p.peerGraph(reports, map[int]bool{4: true}, nil).SetMetrics(t.Context(), &r, p.Config))
 		assert.Equal(t, want, r.Rows["degree"], membership)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
@@ -32,7 +32,7 @@ func metricsWithFaults(t *testing.T, before, after fault.Change) map[string]floa
 	require.NoError(t, err)
 	protocol, err := catalog.NewProtocol("dedup", nil)
 	require.NoError(t, err)
-	p := processes{Config: sim.Config{Graph: graph, Protocol: protocol, Faults: fault.Timeline{before, after}}}
+	p := processes{Config: runspec.Config{Graph: graph, Protocol: protocol, Faults: fault.Timeline{before, after}}}
 	stateDir := cluster.StateDir{Path: t.TempDir() + "/state", Executable: testenv.Program(t)}
 	p.running, err = stateDir.Start(ctx,
 		cluster.StartOptions{Network: "test", Graph: graph, Protocol: "dedup", EndWithParent: true})

@@ -6,8 +6,8 @@ import (
 
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/spread"
-	"gossip/internal/sim"
 )
 
 // This file computes metrics from the nodes' counters of sent packets. The nodes do not count their replies to clients,
@@ -47,7 +47,7 @@ func (p *processes) hasAllTraffic(reports []nodeReport) bool {
 }
 
 // setTraffic sets the totals of packets and bytes, and the value traffic for a number of messages.
-func (p *processes) setTraffic(r *sim.Result, reports []nodeReport, messages int) {
+func (p *processes) setTraffic(r *measure.Result, reports []nodeReport, messages int) {
 	if !p.hasAllTraffic(reports) {
 		return
 	}
@@ -80,7 +80,7 @@ func (p *processes) setTraffic(r *sim.Result, reports []nodeReport, messages int
 }
 
 // setSentBytes sets what the request needs of the value sent_bytes.
-func (p *processes) setSentBytes(r *sim.Result, reports []nodeReport) {
+func (p *processes) setSentBytes(r *measure.Result, reports []nodeReport) {
 	if !p.hasAllTraffic(reports) {
 		return
 	}

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
 	"gossip/internal/plugin/protocol/gossipsub"
-	"gossip/internal/sim"
 	"gossip/internal/test/gossiptest"
 	"gossip/internal/test/overlays"
 )
@@ -19,7 +19,7 @@ import (
 func TestAUsersMembershipWarmsUpAsInASimulation(t *testing.T) {
 	warmup := func(membership gossip.MembershipInfo, params string, settle *time.Duration) time.Duration {
 		protocol := gossiptest.NewProtocolOver(t, membership, gossiptest.Row(gossipsub.Protocol), params)
-		p := processes{Config: sim.Config{Protocol: protocol, Settle: settle}}
+		p := processes{Config: runspec.Config{Protocol: protocol, Settle: settle}}
 		return p.warmup()
 	}
 	added, err := declare.AddedMembership(overlays.Mutual)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -27,7 +28,7 @@ func TestARunWithoutMessagesEndsAsInTheSimulator(t *testing.T) {
 		ctx := testenv.Patience(t)
 		protocol, err := catalog.NewProtocol(name, nil)
 		require.NoError(t, err)
-		cfg := sim.Config{Graph: graph, Protocol: protocol, Until: 500 * time.Millisecond}
+		cfg := runspec.Config{Graph: graph, Protocol: protocol, Until: 500 * time.Millisecond}
 
 		simulated, err := sim.Run(ctx, cfg)
 		require.NoError(t, err)

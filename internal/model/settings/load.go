@@ -5,7 +5,7 @@ import "time"
 // Load describes the messages of a run.
 type Load struct {
 	Count  int // the number of messages; 0 for aggregation and learning, and for writes without messages
-	Warmup int // the number of initial messages that the metrics exclude; see sim.Config
+	Warmup int // the number of initial messages that the metrics exclude; see runspec.Config
 
 	// From chooses the origins of the messages. With "all", the nodes take turns. With "random", each message has a
 	// random origin. With "hubs", the origin is the node with the most peers. Otherwise, the origin is Node.
@@ -31,7 +31,7 @@ type Load struct {
 	IsPoisson  bool     // the times between messages are exponential, with the mean Interval
 	Urgent     *float64 // the fraction of the messages that are urgent; nil if the run has only one class
 	UrgentSize int      // the size of each urgent text in bytes; 0 means Size
-	NoPriority bool     // urgent messages do not overtake others; see sim.Config
+	NoPriority bool     // urgent messages do not overtake others; see runspec.Config
 }
 
 // DefaultTopic is the topic of the messages if only some nodes subscribe.

@@ -24,9 +24,9 @@ type Network struct {
 	Load      Load
 	HasWrites bool
 	Faults    fault.Plan
-	Error     float64        // the tolerance at which an aggregation has converged; see sim.Config
-	Until     time.Duration  // the time at which the run ends; see sim.Config
-	Settle    *time.Duration // the warm-up time before the run starts; see sim.Config
+	Error     float64        // the tolerance at which an aggregation has converged; see runspec.Config
+	Until     time.Duration  // the time at which the run ends; see runspec.Config
+	Settle    *time.Duration // the warm-up time before the run starts; see runspec.Config
 }
 
 // Node has the settings that all nodes of a network share. node.Config describes them.

@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -20,7 +21,7 @@ type Design struct {
 
 	// Make makes one run, which may consist of several simulations with the same seed. Several goroutines call Make at
 	// once.
-	Make func(context.Context, *sim.Worker, sim.Config) (Run, error)
+	Make func(context.Context, *sim.Worker, runspec.Config) (Run, error)
 
 	memory  int64         // the estimated memory of the largest run, in bytes
 	runTime time.Duration // the estimated time of the longest run

@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -70,7 +72,8 @@ func drawSettings(t *rapid.T, info gossip.ProtocolInfo) []string {
 		if kind != "reset %s" && kind != "join %s" {
 			text += oneOf("", " for "+oneOf(times...))
 		}
-		words = append(words, "--fault", oneOf(text, text, text, "churn 20% every "+times[1]+" for "+times[len(times)-1]))
+		words = append(words, "--fault",
+			oneOf(text, text, text, "churn 20% every "+times[1]+" for "+times[len(times)-1]))
 	}
 	if info.SpreadsMessages() && oneOf("", "", "write") != "" {
 		words = append(words, "--write", "set color green")
@@ -80,7 +83,7 @@ func drawSettings(t *rapid.T, info gossip.ProtocolInfo) []string {
 
 const rounding = 1e-9
 
-func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
+func checkMetrics(t *rapid.T, cfg runspec.Config, r *measure.Result) {
 	// Overlapping exchanges can take the values of averaging out of the range of the inputs, which are positive here.
 	mayOvershoot := cfg.Protocol.Info().Name == "averaging" && r.End != trace.Converged
 
@@ -126,7 +129,7 @@ func checkMetrics(t *rapid.T, cfg sim.Config, r *sim.Result) {
 	}
 }
 
-func checkEnd(t *rapid.T, cfg sim.Config, r *sim.Result) {
+func checkEnd(t *rapid.T, cfg runspec.Config, r *measure.Result) {
 	coverage, hasCoverage := r.Value("coverage")
 	agreement, hasAgreement := r.Value("agreement")
 	isComplete := (!hasCoverage || coverage == 1) && (!hasAgreement || agreement == 1)

@@ -12,7 +12,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/textfile"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/scenario"
 )
 
@@ -171,7 +171,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 			Origin: r.Origin,
 
 			MissesHubs: r.MissesHubs,
-			Result: sim.Result{
+			Result: measure.Result{
 				End:     r.End,
 				Live:    r.Live,
 				Hops:    r.Hops,
@@ -193,7 +193,7 @@ func (p *Part) placeRuns(made []*Run, d *Design) error {
 		}
 
 		for name, value := range r.Metrics {
-			if _, isKnown := sim.LookupMetric(name); !isKnown {
+			if _, isKnown := measure.LookupMetric(name); !isKnown {
 				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)
 			}
 			run.SetByName(name, value)

@@ -4,14 +4,14 @@ import (
 	"math"
 	"time"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/scenario"
 )
 
 // This file converts between the series of a run and the fields "curve" and "timeline" of a part. Every release writes
 // these two fields for the default plots. The field "series" has only the curves of --per time.
 
-// partTimeline has the curves of sim.ListingCurves, without their last points.
+// partTimeline has the curves of measure.ListingCurves, without their last points.
 type partTimeline struct {
 	Suspected partCounts `json:"suspected"`
 	Dead      partCounts `json:"dead"`
@@ -19,58 +19,58 @@ type partTimeline struct {
 }
 
 type partCounts struct {
-	Affected sim.Curve `json:"affected"`
-	Healthy  sim.Curve `json:"healthy"`
+	Affected measure.Curve `json:"affected"`
+	Healthy  measure.Curve `json:"healthy"`
 }
 
-func (t *partTimeline) curves() map[string]*sim.Curve {
-	return map[string]*sim.Curve{
-		sim.SuspectedAffected: &t.Suspected.Affected,
-		sim.SuspectedHealthy:  &t.Suspected.Healthy,
-		sim.DeadAffected:      &t.Dead.Affected,
-		sim.DeadHealthy:       &t.Dead.Healthy,
+func (t *partTimeline) curves() map[string]*measure.Curve {
+	return map[string]*measure.Curve{
+		measure.SuspectedAffected: &t.Suspected.Affected,
+		measure.SuspectedHealthy:  &t.Suspected.Healthy,
+		measure.DeadAffected:      &t.Dead.Affected,
+		measure.DeadHealthy:       &t.Dead.Healthy,
 	}
 }
 
 // storeSeries sets the fields for the series of a run of a point.
-func (r *partRun) storeSeries(series sim.Series, p scenario.Point) {
-	r.Curve = series[sim.DelayCurve]
+func (r *partRun) storeSeries(series measure.Series, p scenario.Point) {
+	r.Curve = series[measure.DelayCurve]
 	if p.Learns() {
 		r.Curve = TestErrorByCycle(series, p)
 	}
 
-	if series[sim.DeadHealthy] != nil {
-		r.Timeline = &partTimeline{End: series[sim.DeadHealthy].End()}
+	if series[measure.DeadHealthy] != nil {
+		r.Timeline = &partTimeline{End: series[measure.DeadHealthy].End()}
 		for key, curve := range r.Timeline.curves() {
 			*curve = series[key][:len(series[key])-1]
 		}
 	}
 
-	for _, m := range p.Setup.Request.RowMetrics(sim.PerTime) {
+	for _, m := range p.Setup.Request.RowMetrics(measure.PerTime) {
 		if r.Series == nil {
-			r.Series = make(sim.Series)
+			r.Series = make(measure.Series)
 		}
 		r.Series[m.Name] = series[m.Name]
 	}
 }
 
 // restoreSeries is the inverse of storeSeries.
-func (r *partRun) restoreSeries(to *sim.Result, p scenario.Point) {
+func (r *partRun) restoreSeries(to *measure.Result, p scenario.Point) {
 	switch {
 	case r.Curve == nil:
 	case p.Learns():
-		var curve sim.Curve
+		var curve measure.Curve
 		for _, point := range r.Curve {
-			curve = append(curve, sim.Point{Time: timeOfCycle(int(point.Time), p), Value: point.Value})
+			curve = append(curve, measure.Point{Time: timeOfCycle(int(point.Time), p), Value: point.Value})
 		}
 		to.SetCurve("test_error", curve)
 	default:
-		to.SetCurve(sim.DelayCurve, r.Curve)
+		to.SetCurve(measure.DelayCurve, r.Curve)
 	}
 
 	if r.Timeline != nil {
 		for key, curve := range r.Timeline.curves() {
-			last := sim.Point{Time: r.Timeline.End, Value: curve.At(math.Inf(1))}
+			last := measure.Point{Time: r.Timeline.End, Value: curve.At(math.Inf(1))}
 			to.SetCurve(key, append(*curve, last))
 		}
 	}
@@ -81,21 +81,21 @@ func (r *partRun) restoreSeries(to *sim.Result, p scenario.Point) {
 }
 
 // TestErrorByCycle returns the curve of test_error with cycles in place of times. It has a point for each cycle of
-// sim.IsMeasuredCycle in which a node was live, and for the last cycle.
-func TestErrorByCycle(series sim.Series, p scenario.Point) (byCycle sim.Curve) {
+// measure.IsMeasuredCycle in which a node was live, and for the last cycle.
+func TestErrorByCycle(series measure.Series, p scenario.Point) (byCycle measure.Curve) {
 	curve := series["test_error"]
 	for cycle := 0; curve != nil && timeOfCycle(cycle, p) <= curve.End(); cycle++ {
 		isLast := timeOfCycle(cycle+1, p) > curve.End()
 		value := math.NaN()
 		switch {
-		case sim.IsMeasuredCycle(cycle):
+		case measure.IsMeasuredCycle(cycle):
 			value = curve.At(timeOfCycle(cycle, p))
 		case isLast:
 			value = curve.At(curve.End())
 		}
 
 		if !math.IsNaN(value) {
-			byCycle = append(byCycle, sim.Point{Time: float64(cycle), Value: value})
+			byCycle = append(byCycle, measure.Point{Time: float64(cycle), Value: value})
 		}
 	}
 	return byCycle

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/base/version"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/scenario"
 )
 
@@ -16,8 +16,8 @@ import (
 
 // partRequest says what the runs of a part were asked to measure, beyond the usual metrics.
 type partRequest struct {
-	Per     sim.Per  `json:"per,omitempty"` // the kind of the rows that the runs have recorded
-	Metrics []string `json:"metrics,omitempty"`
+	Per     measure.Per `json:"per,omitempty"` // the kind of the rows that the runs have recorded
+	Metrics []string    `json:"metrics,omitempty"`
 }
 
 func (d *Design) partRequest() (q partRequest) {
@@ -78,7 +78,7 @@ func (p *Part) checkRows(d *Design) error {
 			return problem.Usagef("%s has no rows of %s", p.path, name).WithHint(hint)
 		}
 	}
-	if per == sim.PerTime && d.AnyPoint(p.hasOtherTick) {
+	if per == measure.PerTime && d.AnyPoint(p.hasOtherTick) {
 		return problem.Usagef("%s was sampled at the times that suit %s, and not at those for these metrics", p.path,
 			text.And(p.Request.Metrics)).WithHint("omit --metrics and --metric; or " + hint)
 	}
@@ -87,15 +87,15 @@ func (p *Part) checkRows(d *Design) error {
 
 // hasOtherTick reports whether the part has sampled a point at other times than the point's request needs.
 func (p *Part) hasOtherTick(point scenario.Point) bool {
-	var recorded sim.Request
+	var recorded measure.Request
 	for _, name := range p.Request.Metrics {
-		if m, isKnown := sim.LookupMetric(name); isKnown && point.CanHave(m) {
+		if m, isKnown := measure.LookupMetric(name); isKnown && point.CanHave(m) {
 			recorded.Metrics = append(recorded.Metrics, m)
 		}
 	}
 
 	s := point.Setup
-	tickOf := func(q sim.Request) sim.Tick { return q.Tick(s.Protocol, s.Links, s.Rounds.Synchronous) }
+	tickOf := func(q measure.Request) measure.Tick { return q.Tick(s.Protocol, s.Links, s.Rounds.Synchronous) }
 	return tickOf(recorded) != tickOf(s.Request)
 }
 
@@ -113,7 +113,7 @@ func (p *Part) unmeasured(d *Design) (names []string) {
 }
 
 // mayHaveSkipped reports whether the runs of the part can lack a metric for no other reason than that nobody asked.
-func (p *Part) mayHaveSkipped(m sim.Metric) bool {
+func (p *Part) mayHaveSkipped(m measure.Metric) bool {
 	unknownToRelease := []string{"estimate", "true_value", "view_accuracy"} // earlier releases do not measure these
 	mayBeUnknown := p.Version != version.Source() && slices.Contains(unknownToRelease, m.Name)
 	return (m.NeedsRequest() || mayBeUnknown) && !slices.Contains(p.Request.Metrics, m.Name)

@@ -10,13 +10,15 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/property"
 )
 
 // forDrawnRuns checks a property for runs of every protocol with random settings.
-func forDrawnRuns(t *testing.T, check func(*rapid.T, sim.Config)) {
+func forDrawnRuns(t *testing.T, check func(*rapid.T, runspec.Config)) {
 	for _, info := range catalog.Protocols() {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			draw := rapid.Custom(func(t *rapid.T) []string { return drawSettings(t, info) })
@@ -36,13 +38,13 @@ func forDrawnRuns(t *testing.T, check func(*rapid.T, sim.Config)) {
 	}
 }
 
-func mustRun(t *rapid.T, cfg sim.Config) sim.Result {
+func mustRun(t *rapid.T, cfg runspec.Config) measure.Result {
 	r, err := sim.Run(t.Context(), cfg)
 	require.NoError(t, err)
 	return r
 }
 
-func hashedRun(t *rapid.T, cfg sim.Config) (sim.Result, string) {
+func hashedRun(t *rapid.T, cfg runspec.Config) (measure.Result, string) {
 	hasher := sim.NewHasher(cfg)
 	cfg.Observer = hasher
 	r := mustRun(t, cfg)
@@ -50,7 +52,7 @@ func hashedRun(t *rapid.T, cfg sim.Config) (sim.Result, string) {
 }
 
 // timeUnitOf returns the unit of the times in the result of a run.
-func timeUnitOf(cfg sim.Config) time.Duration {
+func timeUnitOf(cfg runspec.Config) time.Duration {
 	if cfg.Rounds.Synchronous {
 		return cfg.Protocol.RoundLength()
 	}
@@ -67,12 +69,14 @@ func minTickFor(length time.Duration) time.Duration {
 }
 
 func TestARequestChangesNoRun(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
+	forDrawnRuns(t, func(t *rapid.T, cfg runspec.Config) {
 		request := cfg.Request
-		cfg.Request = sim.Request{}
+		cfg.Request = measure.Request{}
 		plain, plainHash := hashedRun(t, cfg)
 
-		request.Per = rapid.SampledFrom([]sim.Per{sim.PerTime, sim.PerTime, sim.PerNode, sim.PerMessage}).Draw(t, "per")
+		request.Per = rapid.SampledFrom([]measure.Per{
+			measure.PerTime, measure.PerTime, measure.PerNode, measure.PerMessage,
+		}).Draw(t, "per")
 		request.MinTick = minTickFor(time.Duration(plain.Time * float64(timeUnitOf(cfg))))
 		cfg.Request = request
 		asked, askedHash := hashedRun(t, cfg)
@@ -87,12 +91,12 @@ func TestARequestChangesNoRun(t *testing.T) {
 }
 
 func TestASampleIsWhatARunThatEndsThenReports(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
+	forDrawnRuns(t, func(t *rapid.T, cfg runspec.Config) {
 		unit := timeUnitOf(cfg)
 		length := time.Duration(mustRun(t, cfg).Time * float64(unit))
-		cfg.Request.Per, cfg.Request.MinTick = sim.PerTime, minTickFor(length)
+		cfg.Request.Per, cfg.Request.MinTick = measure.PerTime, minTickFor(length)
 		whole := mustRun(t, cfg)
-		sampled := cfg.Request.RowMetrics(sim.PerTime)
+		sampled := cfg.Request.RowMetrics(measure.PerTime)
 
 		step := cfg.Request.Tick(cfg.Protocol, cfg.Network, cfg.Rounds.Synchronous).Step(length)
 		if length < 2*step {
@@ -123,8 +127,8 @@ func TestASampleIsWhatARunThatEndsThenReports(t *testing.T) {
 }
 
 func TestRowsAddUpToTheMetrics(t *testing.T) {
-	forDrawnRuns(t, func(t *rapid.T, cfg sim.Config) {
-		requireMean := func(r sim.Result, name string) {
+	forDrawnRuns(t, func(t *rapid.T, cfg runspec.Config) {
+		requireMean := func(r measure.Result, name string) {
 			want, exists := r.Value(name)
 			if !exists {
 				return
@@ -136,13 +140,13 @@ func TestRowsAddUpToTheMetrics(t *testing.T) {
 			require.InDelta(t, want, sum/float64(len(r.Rows[name])), 1e-9*max(1, math.Abs(want)), name)
 		}
 
-		cfg.Request.Per = sim.PerNode
+		cfg.Request.Per = measure.PerNode
 		nodes := mustRun(t, cfg)
 		for _, name := range []string{"coverage", "duplicates", "sent_bytes", "estimate", "test_error", "in_degree"} {
 			requireMean(nodes, name)
 		}
 
-		cfg.Request.Per = sim.PerMessage
+		cfg.Request.Per = measure.PerMessage
 		messages := mustRun(t, cfg)
 		for _, name := range []string{"coverage", "duplicates", "traffic", "t_avg", "t_last", "t_50", "t"} {
 			requireMean(messages, name)

@@ -6,7 +6,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/scenario"
 )
 
@@ -27,9 +27,9 @@ func estimateRequest(s *scenario.Setup) int64 {
 	q, n := s.Request, float64(s.Topology.N)
 
 	need := 0.0
-	listsDeliveries := q.NeedsDeliveries() || q.Per == sim.PerMessage
+	listsDeliveries := q.NeedsDeliveries() || q.Per == measure.PerMessage
 	for _, m := range q.Metrics {
-		if m.NeedsRequest() || q.Per == sim.PerNode {
+		if m.NeedsRequest() || q.Per == measure.PerNode {
 			need += n * memoryPerNodeValue
 		}
 		switch m.Base() {
@@ -46,19 +46,20 @@ func estimateRequest(s *scenario.Setup) int64 {
 	return int64(min(need, maxDigestEstimate))
 }
 
-// rowsOfRun returns how many rows one run of a point keeps at most. A curve rarely has more than sim.MaxSteps points.
+// rowsOfRun returns how many rows one run of a point keeps at most. A curve rarely has more than measure.MaxSteps
+// points.
 func rowsOfRun(s *scenario.Setup) float64 {
 	switch s.Request.Per {
-	case sim.PerNode:
+	case measure.PerNode:
 		return float64(s.Topology.N)
-	case sim.PerMessage:
+	case measure.PerMessage:
 		return float64(s.Load.Count)
-	case sim.PerTime:
+	case measure.PerTime:
 		tick := time.Duration(s.Request.Tick(s.Protocol, s.Links, s.Rounds.Synchronous))
 		if s.Until > 0 {
-			return float64(min(s.Until/tick+1, sim.MaxSteps))
+			return float64(min(s.Until/tick+1, measure.MaxSteps))
 		}
-		return sim.MaxSteps
+		return measure.MaxSteps
 	}
 	return 0
 }
@@ -74,7 +75,7 @@ func (d *Design) estimateRows() (values float64, bytes int64) {
 	for _, p := range d.Points {
 		ofRun := rowsOfRun(p.Setup) * float64(len(p.Setup.Request.Metrics))
 		values += ofRun * float64(d.Runs)
-		if p.Setup.Request.Per == sim.PerMessage {
+		if p.Setup.Request.Per == measure.PerMessage {
 			means += ofRun
 		}
 	}
@@ -97,9 +98,9 @@ func (d *Design) rowsError(available int64) error {
 	switch {
 	case d.Shard.Count > 0:
 		hint = "use more shards, fewer --runs, or fewer --metrics"
-	case per == sim.PerNode:
+	case per == measure.PerNode:
 		hint += fmt.Sprintf("; or omit --per, and name statistics such as %s_95", d.RowMetrics[0].Name)
-	case per == sim.PerTime:
+	case per == measure.PerTime:
 		hint += "; --until limits the number of rows"
 	}
 	return problem.Usagef("--per %s keeps up to %s values and needs about %s of memory, but only %s is available",

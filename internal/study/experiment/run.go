@@ -12,6 +12,8 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 )
@@ -20,7 +22,7 @@ import (
 type Run struct {
 	Number int    // the number of the run within its point, from 0
 	Hash   string // the hash of the run's trace, with --trace-hash
-	sim.Result
+	measure.Result
 	Measured map[string]float64 // further values that a custom Design.Make has measured, by name
 	Origin   Origin
 
@@ -35,8 +37,8 @@ type Origin struct {
 }
 
 // originOf returns the Origin of a run.
-func originOf(cfg sim.Config) Origin {
-	hasOtherOrigin := func(m sim.Message) bool { return m.Origin != cfg.Messages[0].Origin }
+func originOf(cfg runspec.Config) Origin {
+	hasOtherOrigin := func(m runspec.Message) bool { return m.Origin != cfg.Messages[0].Origin }
 	if len(cfg.Messages) == 0 || slices.ContainsFunc(cfg.Messages, hasOtherOrigin) {
 		return Origin{}
 	}
@@ -135,7 +137,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 	seed := RunSeed(d.Scenario.Seed.Value, number)
 
 	// The setup must be interruptible too, because generating large graphs and texts takes seconds.
-	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) {
+	cfg, err := parallel.Interruptible(ctx, func() (runspec.Config, error) {
 		return d.Points[point].Setup.Config(seed)
 	})
 	if err != nil {
@@ -155,7 +157,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 }
 
 // sceneOf describes the network of a run to its faults.
-func sceneOf(cfg sim.Config) fault.Scene {
+func sceneOf(cfg runspec.Config) fault.Scene {
 	scene := fault.Scene{
 		HasLatency:   cfg.Network.LongestLatency() > 0,
 		HasDatagrams: cfg.Protocol.HasMembership() || cfg.Network.Datagrams,
@@ -167,7 +169,7 @@ func sceneOf(cfg sim.Config) fault.Scene {
 }
 
 // simulate makes a run in the simulator. With --trace-hash, it also hashes the run's trace.
-func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
+func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg runspec.Config) (run Run, err error) {
 	if !d.Scenario.IsOn("trace-hash") {
 		run.Result, err = worker.Run(ctx, cfg)
 		return run, err
@@ -199,11 +201,11 @@ type Inspector func(trace.Record, *sim.Worker)
 
 // Trace sets up the first run. The returned function makes the run and writes its trace.
 func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
-	return d.TraceWithResult(new(sim.Result), inspectors...)
+	return d.TraceWithResult(new(measure.Result), inspectors...)
 }
 
 // TraceWithResult is like Trace, but the returned function also stores the result of the run.
-func (d *Design) TraceWithResult(result *sim.Result, inspectors ...Inspector) (
+func (d *Design) TraceWithResult(result *measure.Result, inspectors ...Inspector) (
 	write func(context.Context, io.Writer) error, err error) {
 	setup := d.Points[0].Setup
 	cfg, err := setup.Config(d.Scenario.Seed.Value)

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
 
@@ -63,23 +63,23 @@ type partRun struct {
 	Live    int                `json:"living"`
 	Metrics map[string]float64 `json:"metrics"`
 	Hops    []int              `json:"hops"`
-	Curve   sim.Curve          `json:"curve,omitempty"` // see storeSeries
+	Curve   measure.Curve      `json:"curve,omitempty"` // see storeSeries
 	Hash    string             `json:"trace_hash,omitempty"`
 
-	Flaps    []sim.Flap    `json:"flaps,omitempty"`
-	Timeline *partTimeline `json:"timeline,omitempty"`
-	Origin   Origin        `json:"origin,omitzero"`
-	Repairs  int           `json:"repairs,omitempty"`
+	Flaps    []measure.Flap `json:"flaps,omitempty"`
+	Timeline *partTimeline  `json:"timeline,omitempty"`
+	Origin   Origin         `json:"origin,omitzero"`
+	Repairs  int            `json:"repairs,omitempty"`
 
 	IdleFaults map[int]fault.Idleness `json:"idle_faults,omitempty"`
 	MissesHubs bool                   `json:"misses_hubs,omitempty"`
 
-	Series sim.Series `json:"series,omitempty"`
-	Rows   sim.Rows   `json:"rows,omitempty"`
+	Series measure.Series `json:"series,omitempty"`
+	Rows   measure.Rows   `json:"rows,omitempty"`
 
-	Deaths    sim.Deaths   `json:"deaths,omitzero"`
-	StillDead sim.Deaths   `json:"still_dead,omitzero"`
-	Periods   []sim.Period `json:"periods,omitzero"` // empty, but present, if no member was accused
+	Deaths    measure.Deaths   `json:"deaths,omitzero"`
+	StillDead measure.Deaths   `json:"still_dead,omitzero"`
+	Periods   []measure.Period `json:"periods,omitzero"` // empty, but present, if no member was accused
 }
 
 // RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.

@@ -6,44 +6,44 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 )
 
 func TestWhoNamesOnlyNodesThatStandOut(t *testing.T) {
-	scattered := sim.Counts{}
+	scattered := measure.Counts{}
 	for id := 100; id < 140; id += 2 {
 		scattered[id] = 1
 	}
 	var s Summary
 
 	assert.Empty(t, s.Who(nil))
-	assert.Equal(t, "nodes 1..3, 9", s.Who(sim.Counts{1: 4, 2: 3, 3: 2, 9: 1}))
-	assert.Equal(t, "nodes 1, 2 (and less often 3 others)", s.Who(sim.Counts{1: 13, 2: 10, 3: 3, 4: 2, 9: 1}))
-	assert.Equal(t, "node 7 (and less often 2 others)", s.Who(sim.Counts{7: 40, 2: 1, 3: 1}))
+	assert.Equal(t, "nodes 1..3, 9", s.Who(measure.Counts{1: 4, 2: 3, 3: 2, 9: 1}))
+	assert.Equal(t, "nodes 1, 2 (and less often 3 others)", s.Who(measure.Counts{1: 13, 2: 10, 3: 3, 4: 2, 9: 1}))
+	assert.Equal(t, "node 7 (and less often 2 others)", s.Who(measure.Counts{7: 40, 2: 1, 3: 1}))
 	assert.Equal(t, "20 different nodes", s.Who(scattered))
 
-	assert.Equal(t, "4 different nodes", s.victims(sim.Counts{1: 1, 3: 1, 5: 1, 7: 1}))
-	assert.Equal(t, "nodes 1..4", s.victims(sim.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
+	assert.Equal(t, "4 different nodes", s.victims(measure.Counts{1: 1, 3: 1, 5: 1, 7: 1}))
+	assert.Equal(t, "nodes 1..4", s.victims(measure.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
 
 	scattered[7] = 6
 	assert.Equal(t, "node 7 (and less often 20 others)", s.Who(scattered))
 
 	s.Names = nodename.Table{Names: []string{"oak", "yew"}}
-	assert.Equal(t, "nodes oak and yew", s.Who(sim.Counts{1: 1, 2: 1}))
+	assert.Equal(t, "nodes oak and yew", s.Who(measure.Counts{1: 1, 2: 1}))
 }
 
 func TestBelieversAreNamedOnlyIfTheyAreFew(t *testing.T) {
 	s := Summary{PoolSize: 6}
-	believers := func(counts sim.Counts) string { return s.believers(sim.Deaths{Believers: counts}) }
+	believers := func(counts measure.Counts) string { return s.believers(measure.Deaths{Believers: counts}) }
 
-	assert.Equal(t, "nodes 1..3", believers(sim.Counts{1: 1, 2: 1, 3: 1}))
-	assert.Equal(t, "a minority", believers(sim.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
-	assert.Equal(t, "a minority, most often node 4,", believers(sim.Counts{1: 1, 2: 1, 3: 1, 4: 9}))
+	assert.Equal(t, "nodes 1..3", believers(measure.Counts{1: 1, 2: 1, 3: 1}))
+	assert.Equal(t, "a minority", believers(measure.Counts{1: 1, 2: 1, 3: 1, 4: 1}))
+	assert.Equal(t, "a minority, most often node 4,", believers(measure.Counts{1: 1, 2: 1, 3: 1, 4: 9}))
 }
 
 func TestSentences(t *testing.T) {
-	runWith := func(deaths, stillDead sim.Deaths, recovery ...float64) (run experiment.Run) {
+	runWith := func(deaths, stillDead measure.Deaths, recovery ...float64) (run experiment.Run) {
 		run.Live = 7
 		run.Deaths, run.StillDead = deaths, stillDead
 		for _, seconds := range recovery {
@@ -51,9 +51,9 @@ func TestSentences(t *testing.T) {
 		}
 		return run
 	}
-	var none sim.Deaths
-	ofPool := sim.Deaths{Pool: sim.Counts{7: 1}}
-	private := sim.Deaths{Private: sim.Counts{1: 2, 2: 1}, Believers: sim.Counts{7: 3}}
+	var none measure.Deaths
+	ofPool := measure.Deaths{Pool: measure.Counts{7: 1}}
+	private := measure.Deaths{Private: measure.Counts{1: 2, 2: 1}, Believers: measure.Counts{7: 3}}
 
 	for name, c := range map[string]struct {
 		runs       []experiment.Run
@@ -73,7 +73,7 @@ func TestSentences(t *testing.T) {
 			},
 		},
 		"a death that is refuted at once": {
-			runs: []experiment.Run{runWith(sim.Deaths{Brief: sim.Counts{3: 1}}, none)},
+			runs: []experiment.Run{runWith(measure.Deaths{Brief: measure.Counts{3: 1}}, none)},
 			want: []string{
 				"The pool declared no live member dead.",
 				"A minority briefly believed that node 3 had died (1 death).",

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // Sentences returns the verdict: whom the pool declared dead, who believed other deaths, and how the runs ended.
@@ -109,7 +109,7 @@ func (s Summary) nobody() string {
 }
 
 // believers names the nodes that believed the private deaths, as the subject of a clause.
-func (s Summary) believers(d sim.Deaths) string {
+func (s Summary) believers(d measure.Deaths) string {
 	if !s.canName(d.Believers) {
 		return "a minority"
 	}
@@ -125,7 +125,7 @@ func (s Summary) believers(d sim.Deaths) string {
 }
 
 // howOften says how frequent some deaths are. runs is the number of runs that have any of them.
-func (s Summary) howOften(deaths sim.Counts, runs int) string {
+func (s Summary) howOften(deaths measure.Counts, runs int) string {
 	total := deaths.Total()
 	switch {
 	case s.Runs == 1:

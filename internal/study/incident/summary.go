@@ -2,7 +2,7 @@ package incident
 
 import (
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 )
 
@@ -19,8 +19,8 @@ type Summary struct {
 	Context
 
 	Runs              int
-	PoolSize          int        // the largest number of live nodes at the end of a run
-	Deaths, StillDead sim.Deaths // see sim.Result
+	PoolSize          int            // the largest number of live nodes at the end of a run
+	Deaths, StillDead measure.Deaths // see measure.Result
 
 	// These fields count the runs that have each kind of death, and a member that is still listed as dead.
 	PoolRuns, PrivateRuns, BriefRuns, StillDeadRuns int
@@ -30,7 +30,7 @@ type Summary struct {
 
 // Summarize adds up the runs.
 func Summarize(runs []experiment.Run, c Context) Summary {
-	s := Summary{Context: c, Runs: len(runs), Deaths: sim.NewDeaths(), StillDead: sim.NewDeaths()}
+	s := Summary{Context: c, Runs: len(runs), Deaths: measure.NewDeaths(), StillDead: measure.NewDeaths()}
 	for _, run := range runs {
 		s.PoolSize = max(s.PoolSize, run.Live)
 		s.Deaths.Add(run.Deaths)

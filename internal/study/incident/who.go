@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file names the nodes of a count.
@@ -16,7 +16,7 @@ const maxListLength = 60
 
 // Who names the nodes that have a count, as in "node 11" or "nodes 1..20". If some of them stand out, it names these
 // and counts the others. If there are too many to name, it counts all. It returns "" if there are none.
-func (s Summary) Who(counts sim.Counts) string {
+func (s Summary) Who(counts measure.Counts) string {
 	switch {
 	case len(counts) == 0:
 		return ""
@@ -38,7 +38,7 @@ func (s Summary) idsVary() bool { return s.DrawsNodes && s.Runs > 1 }
 
 // victims names the members that a minority believed dead. Most such members are a matter of chance, so it only counts
 // them unless they form a few ranges.
-func (s Summary) victims(counts sim.Counts) string {
+func (s Summary) victims(counts measure.Counts) string {
 	const maxRanges = 3
 	if len(counts) == 0 || s.idsVary() {
 		return s.Who(counts)
@@ -52,13 +52,13 @@ func (s Summary) victims(counts sim.Counts) string {
 }
 
 // canName reports whether Who names nodes, instead of counting them. counts must not be empty.
-func (s Summary) canName(counts sim.Counts) bool {
+func (s Summary) canName(counts measure.Counts) bool {
 	return !s.idsVary() && len(s.list(mainNodes(counts))) <= maxListLength
 }
 
 // mainNodes returns the nodes whose counts stand out, ascending. It divides the sorted counts where they fall most
 // steeply, provided that they fall to less than half. Otherwise the differences may be chance, and it returns all.
-func mainNodes(counts sim.Counts) []int {
+func mainNodes(counts measure.Counts) []int {
 	sorted := slices.Sorted(maps.Values(counts))
 	least := sorted[0] // the least count of a main node
 	steepest := 2.0

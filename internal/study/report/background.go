@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file has the notes that add facts to a result, without changing how it is to be read.
@@ -42,7 +42,7 @@ func (r *Report) runLengthNotes(shown []string) []string {
 		}
 	}
 
-	isAveragedOverRun := len(means) > 0 && r.rowKind() != sim.PerTime
+	isAveragedOverRun := len(means) > 0 && r.rowKind() != measure.PerTime
 	if !isAveragedOverRun || len(r.design.Scenario.FaultTexts()) == 0 {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 )
 
@@ -144,7 +144,7 @@ func (r *Report) baselineText(wordsOf func(name string) string) string {
 }
 
 // explainDifferences returns what a reader needs to know about the differences in these metrics, or "".
-func (r *Report) explainDifferences(metrics []sim.Metric) string {
+func (r *Report) explainDifferences(metrics []measure.Metric) string {
 	var hasSingleRun, hasMark, hasEqualRuns bool
 	for _, p := range r.Points {
 		for _, m := range metrics {
@@ -190,7 +190,7 @@ func (r *Report) writeDifferences(page text.Page) {
 }
 
 // differenceTable returns a table with a row for each point that has a baseline.
-func (r *Report) differenceTable(columns []sim.Metric) *text.Table {
+func (r *Report) differenceTable(columns []measure.Metric) *text.Table {
 	scales := r.scalesOfColumns(columns)
 
 	var rows [][]string

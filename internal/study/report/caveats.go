@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -23,8 +23,8 @@ type caveat struct {
 	metrics []string // the metrics that the caveat can concern; nil means all
 	applies func(p Summary, metric string) bool
 
-	notWith   []sim.Per // the kinds of rows that do not have the problem
-	isWarning bool      // see note.isWarning
+	notWith   []measure.Per // the kinds of rows that do not have the problem
+	isWarning bool          // see note.isWarning
 }
 
 // reachedOnlyMetrics names the times that are means or maxima over the nodes that a message has reached.
@@ -56,19 +56,19 @@ func (r *Report) allCaveats() []caveat {
 		text:    "the time limit cut short METRICS",
 		hint:    "raise --until",
 		applies: r.isCutShort,
-		notWith: []sim.Per{sim.PerTime},
+		notWith: []measure.Per{measure.PerTime},
 	}, {
 		text:      "times count only the nodes reached, and some runs had a coverage below 95%",
 		metrics:   reachedOnlyMetrics(),
 		applies:   func(p Summary, _ string) bool { return p.missesNodes() },
-		notWith:   []sim.Per{sim.PerNode},
+		notWith:   []measure.Per{measure.PerNode},
 		isWarning: true,
 	}, {
 		text:    "the means mix runs that spread with runs that stopped early",
 		hint:    "see --per run",
 		metrics: []string{"coverage", "residue"},
 		applies: func(p Summary, _ string) bool { return p.hasTwoGroups() },
-		notWith: []sim.Per{sim.PerRun, sim.PerNode},
+		notWith: []measure.Per{measure.PerRun, measure.PerNode},
 	}, {
 		text:    "the coverage includes late repair by reconciliation",
 		hint:    "--until sets a deadline",
@@ -85,7 +85,7 @@ func (r *Report) allCaveats() []caveat {
 		hint:    "--upload can give the origin one rate, as in 1=10MB",
 		metrics: append(reachedOnlyMetrics(), "t_50", "t_90", "t_99", "t_100"),
 		applies: func(p Summary, _ string) bool { return p.mixesOriginUploads() },
-		notWith: []sim.Per{sim.PerRun},
+		notWith: []measure.Per{measure.PerRun},
 	}, {
 		text:    "keep-alives waited behind large messages, so live nodes were declared dead",
 		hint:    "raise the rate or the membership's timeouts",

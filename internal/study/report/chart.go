@@ -7,7 +7,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
@@ -20,15 +20,15 @@ type Figure struct {
 	Note string // says that the figure shows none of --metrics; "" if it shows one
 
 	kind    figureKind
-	metric  sim.Metric // the metric that is plotted; if it is zero, Report.plottedMetric chooses one
-	against sim.Metric // the metric on the x axis; zero if that axis shows something else
+	metric  measure.Metric // the metric that is plotted; if it is zero, Report.plottedMetric chooses one
+	against measure.Metric // the metric on the x axis; zero if that axis shows something else
 
 	// x is the swept setting whose values share a curve; "" if each point of the sweep has its own. It is on the x axis
 	// unless against is.
 	x string
 
-	clock clock          // what the x axis of a series counts
-	plots [][]sim.Metric // the metrics in each plot, from top to bottom; nil unless it is a series or has several
+	clock clock              // what the x axis of a series counts
+	plots [][]measure.Metric // the metrics in each plot, from top to bottom; nil unless it is a series or has several
 
 	names map[string]string // maps the default name of each curve to the name that the user gave it
 
@@ -48,16 +48,16 @@ const (
 )
 
 // metrics returns the metric on the y axis, and then the metric on the x axis if there is one.
-func (f Figure) metrics() []sim.Metric {
+func (f Figure) metrics() []measure.Metric {
 	if f.against.Name == "" {
-		return []sim.Metric{f.metric}
+		return []measure.Metric{f.metric}
 	}
-	return []sim.Metric{f.metric, f.against}
+	return []measure.Metric{f.metric, f.against}
 }
 
 // isPossibleAt reports whether runs of a point can have the metrics of the figure. The legend names no other points.
 func (f Figure) isPossibleAt(p scenario.Point) bool {
-	isImpossible := func(m sim.Metric) bool { return m.Name != "" && !p.CanHave(m) }
+	isImpossible := func(m measure.Metric) bool { return m.Name != "" && !p.CanHave(m) }
 	return !slices.ContainsFunc(f.metrics(), isImpossible)
 }
 
@@ -152,7 +152,7 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 }
 
 // counterpartOf returns the metric for the y axis if --against has put the default metric on the x axis.
-func counterpartOf(m sim.Metric) sim.Metric {
+func counterpartOf(m measure.Metric) measure.Metric {
 	if m.Name == "messages" {
 		return scenario.MetricNamed("end_time")
 	}
@@ -160,7 +160,7 @@ func counterpartOf(m sim.Metric) sim.Metric {
 }
 
 // noPointError says why a chart of these metrics has no point.
-func (r *Report) noPointError(metrics ...sim.Metric) error {
+func (r *Report) noPointError(metrics ...measure.Metric) error {
 	for _, m := range metrics {
 		if reasons := r.whyNoRunHas(m.Name); reasons != nil {
 			return fmt.Errorf("no run has a value for %s: %s", m.Name, strings.Join(reasons, "; "))

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -102,7 +102,7 @@ func chooseOverTime(d *experiment.Design) (f Figure, _ error) {
 		return chooseDelays(d)
 	}
 
-	if !scenario.MetricNamed(name).HasRows(sim.PerTime) {
+	if !scenario.MetricNamed(name).HasRows(measure.PerTime) {
 		return f, problem.Usagef("%s describes a whole run, so it cannot be plotted over time", name).
 			WithHint(wholeRunHint(d))
 	}
@@ -178,43 +178,43 @@ func (f Figure) checkSize(d *experiment.Design) error {
 }
 
 // askedMetrics returns the metric of --metric, or else those of --metrics that are not on the x axis.
-func askedMetrics(d *experiment.Design) []sim.Metric {
+func askedMetrics(d *experiment.Design) []measure.Metric {
 	if name := d.Scenario.Metric; name != "" {
-		return []sim.Metric{scenario.MetricNamed(name)}
+		return []measure.Metric{scenario.MetricNamed(name)}
 	}
 	return withoutMetric(d.Scenario.Metrics, d.Against.Metric)
 }
 
 // firstOf returns the first metric, or the zero value if there is none.
-func firstOf(metrics []sim.Metric) sim.Metric {
+func firstOf(metrics []measure.Metric) measure.Metric {
 	if len(metrics) == 0 {
-		return sim.Metric{}
+		return measure.Metric{}
 	}
 	return metrics[0]
 }
 
-func withoutMetric(metrics []sim.Metric, unwanted sim.Metric) []sim.Metric {
-	return slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return m.Name == unwanted.Name })
+func withoutMetric(metrics []measure.Metric, unwanted measure.Metric) []measure.Metric {
+	return slices.DeleteFunc(slices.Clone(metrics), func(m measure.Metric) bool { return m.Name == unwanted.Name })
 }
 
 // A timeChart is a default chart that has the time or the cycles on its x axis.
 type timeChart struct {
-	subject string                // what the chart shows, for messages
-	metric  string                // the metric on its y axis; "" if it has none
-	reveals func(sim.Metric) bool // whether another metric can be read from the chart
+	subject string                    // what the chart shows, for messages
+	metric  string                    // the metric on its y axis; "" if it has none
+	reveals func(measure.Metric) bool // whether another metric can be read from the chart
 }
 
 var (
-	coverageOverTime = timeChart{"coverage over time", "coverage", func(m sim.Metric) bool {
+	coverageOverTime = timeChart{"coverage over time", "coverage", func(m measure.Metric) bool {
 		return m.Unit == "time" && m.HasNeed(settings.Spreading)
 	}}
-	errorOverTime = timeChart{"the error over time", "relative_error", func(m sim.Metric) bool {
+	errorOverTime = timeChart{"the error over time", "relative_error", func(m measure.Metric) bool {
 		return slices.Contains([]string{"end_time", "rounds", "variance_factor"}, m.Name)
 	}}
-	errorByCycle = timeChart{"the test error by cycle", "test_error", func(m sim.Metric) bool {
+	errorByCycle = timeChart{"the test error by cycle", "test_error", func(m measure.Metric) bool {
 		return m.Name == "test_error_10"
 	}}
-	membersOverTime = timeChart{"suspected and dead members", "", func(m sim.Metric) bool {
+	membersOverTime = timeChart{"suspected and dead members", "", func(m measure.Metric) bool {
 		isAboutDeaths := slices.Contains([]string{"pool_deaths", "private_deaths", "still_dead", "t_recover"}, m.Name)
 		return isAboutDeaths || strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
 	}}
@@ -223,14 +223,14 @@ var (
 // otherMetricNote returns a note if the chart is the default, and shows none of --metrics. Otherwise it returns "".
 func (c timeChart) otherMetricNote(d *experiment.Design) string {
 	s := d.Scenario
-	isShown := func(m sim.Metric) bool { return m.Name == c.metric || c.reveals(m) }
+	isShown := func(m measure.Metric) bool { return m.Name == c.metric || c.reveals(m) }
 	isChosen := s.Chart != "" || s.Metric != ""
 	if isChosen || s.Metrics == nil || slices.ContainsFunc(s.Metrics, isShown) {
 		return ""
 	}
 
 	first := s.Metrics[0]
-	lacksCurve := func(m sim.Metric) bool { return !m.HasRows(sim.PerTime) }
+	lacksCurve := func(m measure.Metric) bool { return !m.HasRows(measure.PerTime) }
 	remedy := "--per time"
 	switch {
 	case lacksCurve(first):

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/render"
 )
 
@@ -20,7 +20,7 @@ func newAxis(name, label string, fractions bool) render.Axis {
 }
 
 // metricAxis returns the axis for the values of a metric.
-func (r *Report) metricAxis(m sim.Metric) render.Axis {
+func (r *Report) metricAxis(m measure.Metric) render.Axis {
 	label, unit := r.metricLabel(m)
 	if m.Unit == "fraction" || m.Unit == "bytes" { // the axis adds a percent sign, or its ticks have units
 		unit = ""
@@ -76,7 +76,7 @@ func (r *Report) curveOf(c *render.Chart, f Figure, p Summary) *render.Series {
 }
 
 // addMean adds a mean of a metric and its confidence interval to a curve. s is nil if no run has a value.
-func addMean(curve *render.Series, x float64, s *Stat, m sim.Metric) {
+func addMean(curve *render.Series, x float64, s *Stat, m measure.Metric) {
 	mean, low, high := intervalOf(s, m)
 	curve.X = append(curve.X, x)
 	curve.Y = append(curve.Y, mean)
@@ -94,7 +94,7 @@ func (f Figure) addMeans(curve *render.Series, x, y *Stat) {
 
 // intervalOf returns a mean of a metric and the ends of its confidence interval, with NaN for what is unknown. The
 // interval is clipped at 0 if no value is negative, and at 1 for a fraction.
-func intervalOf(s *Stat, m sim.Metric) (mean, low, high float64) {
+func intervalOf(s *Stat, m measure.Metric) (mean, low, high float64) {
 	switch {
 	case s == nil:
 		return math.NaN(), math.NaN(), math.NaN()

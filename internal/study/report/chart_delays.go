@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sort"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/render"
 )
 
@@ -15,9 +15,9 @@ import (
 
 // byDelay returns the mean coverage at some times since the publication. It is empty if no run has recorded it.
 func (p Summary) byDelay() (times []float64, coverages []*Stat) {
-	var curves [][]sim.Point
+	var curves [][]measure.Point
 	for _, run := range p.Runs {
-		if curve := run.Series[sim.DelayCurve]; len(curve) > 0 {
+		if curve := run.Series[measure.DelayCurve]; len(curve) > 0 {
 			curves = append(curves, curve)
 		}
 	}
@@ -68,8 +68,8 @@ func extendCurve(s *render.Series, end float64) {
 const curveSteps = 200
 
 // meanCurve returns the mean of step curves, in which each value holds until the next point. It skips empty curves.
-func meanCurve(curves [][]sim.Point, rounds bool) (times []float64, means []Stat) {
-	curves = slices.DeleteFunc(slices.Clone(curves), func(c []sim.Point) bool { return len(c) == 0 })
+func meanCurve(curves [][]measure.Point, rounds bool) (times []float64, means []Stat) {
+	curves = slices.DeleteFunc(slices.Clone(curves), func(c []measure.Point) bool { return len(c) == 0 })
 	times = sampleTimes(slices.Concat(curves...), rounds)
 
 	for _, t := range times {
@@ -89,8 +89,8 @@ func meanCurve(curves [][]sim.Point, rounds bool) (times []float64, means []Stat
 // sampleTimes returns the times at which to sample the curves that have these points. With rounds, it returns every
 // round. Otherwise it returns evenly spaced times, and the quantiles of the points' times: even steps alone would miss
 // the shape of a curve whose last deliveries are late.
-func sampleTimes(points []sim.Point, rounds bool) (times []float64) {
-	slices.SortFunc(points, func(a, b sim.Point) int { return cmp.Compare(a.Time, b.Time) })
+func sampleTimes(points []measure.Point, rounds bool) (times []float64) {
+	slices.SortFunc(points, func(a, b measure.Point) int { return cmp.Compare(a.Time, b.Time) })
 	end := points[len(points)-1].Time
 	if rounds {
 		lastRound := int(math.Ceil(end))

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 )
@@ -66,7 +66,7 @@ func (r *Report) distributionCurve(f Figure, p Summary) render.Series {
 		for _, each := range populations {
 			fractions = append(fractions, each.fractionUpTo(x))
 		}
-		addMean(&curve, x, new(StatOf(fractions)), sim.Metric{Unit: "fraction"})
+		addMean(&curve, x, new(StatOf(fractions)), measure.Metric{Unit: "fraction"})
 	}
 
 	if len(populations) == 1 {
@@ -77,8 +77,8 @@ func (r *Report) distributionCurve(f Figure, p Summary) render.Series {
 }
 
 // populations returns the runs of a point, or the nodes of each of its runs.
-func (r *Report) populations(p Summary, m sim.Metric) (all []population) {
-	if r.design.Scenario.Per == sim.PerRun {
+func (r *Report) populations(p Summary, m measure.Metric) (all []population) {
+	if r.design.Scenario.Per == measure.PerRun {
 		return []population{r.populationOf(p, m)}
 	}
 
@@ -91,7 +91,7 @@ func (r *Report) populations(p Summary, m sim.Metric) (all []population) {
 }
 
 // countedNodesOf returns how many nodes of a run have a value of a metric, or lack it because no message reached them.
-func countedNodesOf(run experiment.Run, m sim.Metric) int {
+func countedNodesOf(run experiment.Run, m measure.Metric) int {
 	count := len(run.Rows[m.Name])
 	if isDeliveryValue(m) {
 		return max(count, len(run.Rows["coverage"])) // the runs measure it for this purpose
@@ -100,7 +100,7 @@ func countedNodesOf(run experiment.Run, m sim.Metric) int {
 }
 
 // isDeliveryValue reports whether a node has a value of the metric only if a message has reached it.
-func isDeliveryValue(m sim.Metric) bool { return m.Name == "t" || m.Name == "hop" }
+func isDeliveryValue(m measure.Metric) bool { return m.Name == "t" || m.Name == "hop" }
 
 // stepsOf returns the values at which a distribution function rises, given all values in ascending order. If these are
 // too many, it returns evenly spaced quantiles, including the minimum and the maximum.
@@ -121,7 +121,7 @@ func stepsOf(ascending []float64) []float64 {
 func (r *Report) distributionCaption(f Figure, curves []render.Series, empty []string) string {
 	sentences := []string{"Each curve is the distribution of " + r.runsText() + "."}
 	lacking := "runs without a value"
-	if r.design.Scenario.Per == sim.PerNode {
+	if r.design.Scenario.Per == measure.PerNode {
 		sentences = []string{r.explainMeans(r.runsText(), curves)}
 		lacking = "nodes that no message has reached"
 	}
@@ -135,7 +135,7 @@ func (r *Report) distributionCaption(f Figure, curves []render.Series, empty []s
 	}
 
 	caption := strings.Join(sentences, " ")
-	if r.design.Scenario.Per == sim.PerRun {
+	if r.design.Scenario.Per == measure.PerRun {
 		return caption + r.missedNodesText(f.metrics())
 	}
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -33,13 +33,13 @@ func chooseByFlags(d *experiment.Design) (Figure, error) {
 		if asked := askedMetrics(d); len(asked) > 1 && d.Against.Setting != "" {
 			f.plots = slices.Collect(slices.Chunk(asked, 1))
 		}
-	case per == sim.PerTime && hasAgainst:
+	case per == measure.PerTime && hasAgainst:
 		f.kind = pathFigure
 	case hasAgainst:
 		f.kind = scatterFigure
-	case per == sim.PerTime:
+	case per == measure.PerTime:
 		f = f.asSeries(runClock, arrangeMetrics(d, seriesMetrics(d))...)
-	case per == sim.PerMessage:
+	case per == measure.PerMessage:
 		f = f.asSeries(messageClock, arrangeMetrics(d, seriesMetrics(d))...)
 	default:
 		f.kind = distributionFigure
@@ -57,7 +57,7 @@ func checkPerAndAgainst(d *experiment.Design) error {
 			WithHint("omit one of them")
 	case s.Chart != "":
 		return problem.Usagef("--chart %s and --against ask for different plots", s.Chart).WithHint("omit one of them")
-	case s.Per == sim.PerTime && d.Against.Setting != "":
+	case s.Per == measure.PerTime && d.Against.Setting != "":
 		return problem.Usagef("--per time cannot be plotted against %s, which does not change during a run",
 			s.AsTyped(d.Against.Setting)).WithHint("omit --against for a curve for each value, or omit --per")
 	case against != "" && against == s.Metric:
@@ -77,7 +77,7 @@ func checkPerAndAgainst(d *experiment.Design) error {
 }
 
 // seriesMetrics returns the metrics of a plot over time or by message.
-func seriesMetrics(d *experiment.Design) []sim.Metric {
+func seriesMetrics(d *experiment.Design) []measure.Metric {
 	if asked := askedMetrics(d); len(asked) > 0 {
 		return asked
 	}
@@ -87,24 +87,26 @@ func seriesMetrics(d *experiment.Design) []sim.Metric {
 	case !slices.Contains(d.RowMetrics, estimate) || !allPoints(d, scenario.Point.Aggregates):
 		return d.RowMetrics[:1]
 	case len(d.Points) > 1:
-		return []sim.Metric{estimate, trueValue}
+		return []measure.Metric{estimate, trueValue}
 	}
 
 	// The mean of the estimates may be right from the start. Their extremes show how the nodes converge.
-	return []sim.Metric{scenario.MetricNamed("estimate_max"), estimate, scenario.MetricNamed("estimate_min"), trueValue}
+	return []measure.Metric{
+		scenario.MetricNamed("estimate_max"), estimate, scenario.MetricNamed("estimate_min"), trueValue,
+	}
 }
 
 // arrangeMetrics distributes metrics to plots. With a single point, comparable metrics share a plot. With several
 // points, the legend is needed to tell these apart, so only the true value joins another metric.
-func arrangeMetrics(d *experiment.Design, metrics []sim.Metric) (plots [][]sim.Metric) {
+func arrangeMetrics(d *experiment.Design, metrics []measure.Metric) (plots [][]measure.Metric) {
 	for _, m := range metrics {
-		i := slices.IndexFunc(plots, func(plot []sim.Metric) bool {
+		i := slices.IndexFunc(plots, func(plot []measure.Metric) bool {
 			isOnlyReference := len(plot) == 1 && isReference(plot[0])
 			mayShare := len(d.Points) == 1 || isReference(m) || isOnlyReference
 			return mayShare && areComparable(plot[0], m)
 		})
 		if i < 0 {
-			plots = append(plots, []sim.Metric{m})
+			plots = append(plots, []measure.Metric{m})
 		} else {
 			plots[i] = append(plots[i], m)
 		}
@@ -113,10 +115,10 @@ func arrangeMetrics(d *experiment.Design, metrics []sim.Metric) (plots [][]sim.M
 }
 
 // isReference reports whether a metric is what other metrics should approach, instead of a result of the protocol.
-func isReference(m sim.Metric) bool { return m.Name == "true_value" }
+func isReference(m measure.Metric) bool { return m.Name == "true_value" }
 
 // areComparable reports whether two metrics can share a y axis.
-func areComparable(a, b sim.Metric) bool {
+func areComparable(a, b measure.Metric) bool {
 	hasUnit := a.Unit != "" && a.Unit != "ratio"
 	isSameQuantity := a.Base() == b.Base() || (hasUnit && a.Unit == b.Unit)
 	return isSameQuantity && a.IsTotal() == b.IsTotal() && decays(a) == decays(b)

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
@@ -41,7 +41,7 @@ func (r *Report) sweepChart(f Figure) (render.Chart, error) {
 // stackedSweepChart has the sweepChart of each metric, above each other. It leaves out a metric without values.
 func (r *Report) stackedSweepChart(f Figure) (c render.Chart, _ error) {
 	var plots []render.Subplot
-	var shown []sim.Metric
+	var shown []measure.Metric
 	for _, m := range slices.Concat(f.plots...) {
 		single := f
 		single.metric = m
@@ -131,9 +131,9 @@ func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
 // chooseLogAxes makes the axes of a chart from chartAgainst logarithmic if their values need that.
 func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
 	// Single rows nearly always include a small value, so their range alone says little.
-	mayBeLog := func(m sim.Metric) bool {
+	mayBeLog := func(m measure.Metric) bool {
 		isShare := slices.Contains([]string{"coverage", "largest_component", "clustering"}, m.Name)
-		isShare = isShare || (sim.IsUsersMetric(m.Name) && m.Unit == "fraction")
+		isShare = isShare || (measure.IsUsersMetric(m.Name) && m.Unit == "fraction")
 		return decays(m) || (f.kind == sweepFigure && !isShare)
 	}
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/render"
 )
 
@@ -62,14 +62,14 @@ func (r *Report) scatterChart(f Figure) (render.Chart, error) {
 }
 
 // dotKeys returns those of three CSV cells that are needed to identify a dot of a chart.
-func dotKeys(c render.Chart, per sim.Per, setting, run, id string) (keys []string) {
+func dotKeys(c render.Chart, per measure.Per, setting, run, id string) (keys []string) {
 	if c.X.Names != nil { // the x column has only the position of the name
 		keys = append(keys, setting)
 	}
-	if per != sim.PerMessage {
+	if per != measure.PerMessage {
 		keys = append(keys, run)
 	}
-	if per != sim.PerRun {
+	if per != measure.PerRun {
 		keys = append(keys, id)
 	}
 	return keys
@@ -96,10 +96,10 @@ func (r *Report) visitDots(f Figure, p Summary, visit func(dot)) {
 }
 
 func (r *Report) scatterCaption(f Figure, sampler *dotSampler) string {
-	caption := map[sim.Per]string{
-		sim.PerNode:    "Each point is a node of one run.",
-		sim.PerMessage: "Each point is a message, as a mean of " + r.runsText() + ".",
-		sim.PerRun:     "Each point is a run.",
+	caption := map[measure.Per]string{
+		measure.PerNode:    "Each point is a node of one run.",
+		measure.PerMessage: "Each point is a message, as a mean of " + r.runsText() + ".",
+		measure.PerRun:     "Each point is a run.",
 	}[r.design.Scenario.Per]
 
 	if sampler.kept < sampler.total {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
 )
@@ -23,24 +23,24 @@ const (
 )
 
 // asSeries returns the figure as a series. Each plot lists the metrics that share its axes.
-func (f Figure) asSeries(c clock, plots ...[]sim.Metric) Figure {
+func (f Figure) asSeries(c clock, plots ...[]measure.Metric) Figure {
 	f.kind = seriesFigure
 	f.clock = c
 	f.plots = plots
 	return f
 }
 
-func plotOf(metric string) []sim.Metric { return []sim.Metric{scenario.MetricNamed(metric)} }
+func plotOf(metric string) []measure.Metric { return []measure.Metric{scenario.MetricNamed(metric)} }
 
 // series returns a metric at ascending readings of a clock. An element of values is nil if no run has a value.
-func (p Summary) series(c clock, m sim.Metric) (xs []float64, values []*Stat) {
+func (p Summary) series(c clock, m measure.Metric) (xs []float64, values []*Stat) {
 	switch c {
 	case delayClock:
 		return p.byDelay()
 	case cycleClock:
 		return p.byCycle()
 	case messageClock:
-		for _, each := range p.messageRows([]sim.Metric{m}) {
+		for _, each := range p.messageRows([]measure.Metric{m}) {
 			xs = append(xs, float64(each.id))
 			values = append(values, each.values[0])
 		}
@@ -53,17 +53,17 @@ func (p Summary) series(c clock, m sim.Metric) (xs []float64, values []*Stat) {
 
 // plottedTimes returns the times at which metrics are plotted. These are the times of the table, but a long run has
 // fewer for a rate, because a rate over a short interval is mostly noise.
-func (p Summary) plottedTimes(metrics ...sim.Metric) []float64 {
+func (p Summary) plottedTimes(metrics ...measure.Metric) []float64 {
 	const mostRateSteps = 200
 	step := p.step()
-	if slices.ContainsFunc(metrics, sim.Metric.IsRate) {
-		step = sim.Tick(step).Step(p.recordedLength() * (sim.MaxSteps / mostRateSteps))
+	if slices.ContainsFunc(metrics, measure.Metric.IsRate) {
+		step = measure.Tick(step).Step(p.recordedLength() * (measure.MaxSteps / mostRateSteps))
 	}
 	return p.rowTimes(step)
 }
 
 // addSeries adds a mean to a curve for each x.
-func addSeries(curve *render.Series, xs []float64, values []*Stat, m sim.Metric) {
+func addSeries(curve *render.Series, xs []float64, values []*Stat, m measure.Metric) {
 	for i, x := range xs {
 		addMean(curve, x, values[i], m)
 	}
@@ -115,7 +115,7 @@ func (r *Report) seriesChart(f Figure) (render.Chart, error) {
 func (f Figure) hasSeveralMetrics() bool { return len(slices.Concat(f.plots...)) > 1 }
 
 // seriesPlot returns the plot of some metrics that share a y axis. It leaves out the curves that have no point.
-func (r *Report) seriesPlot(f Figure, metrics []sim.Metric) render.Subplot {
+func (r *Report) seriesPlot(f Figure, metrics []measure.Metric) render.Subplot {
 	plot := render.Subplot{Y: new(r.seriesAxis(f, metrics))}
 	for _, m := range metrics {
 		for _, p := range r.Points {
@@ -133,7 +133,7 @@ func (r *Report) seriesPlot(f Figure, metrics []sim.Metric) render.Subplot {
 
 // seriesCurve returns the curve of a metric at a point. Its name is the default name if the chart has several metrics,
 // because Figure.stack needs that name to make the legend.
-func (r *Report) seriesCurve(f Figure, p Summary, m sim.Metric) render.Series {
+func (r *Report) seriesCurve(f Figure, p Summary, m measure.Metric) render.Series {
 	curve := r.newCurve(f, p)
 	if len(p.Runs) == 0 || !p.CanHave(m) {
 		return curve
@@ -185,7 +185,7 @@ func (f Figure) stack(c *render.Chart, plots []render.Subplot, bands []render.Ba
 
 // decays reports whether a metric is meant to fall toward 0 by orders of magnitude, which only a logarithmic axis
 // shows.
-func decays(m sim.Metric) bool {
+func decays(m measure.Metric) bool {
 	isError := strings.HasSuffix(m.Name, "error") && m.Name != "test_error"
 	return isError || m.Name == "residue" || m.Name == "estimate_sd"
 }

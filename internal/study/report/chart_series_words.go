@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
@@ -26,7 +26,7 @@ func (f Figure) seriesNames(d *experiment.Design) (names []string) {
 }
 
 // seriesName returns the default name of the curve of a metric at a point; see arrangeMetrics.
-func (f Figure) seriesName(d *experiment.Design, p scenario.Point, m sim.Metric) string {
+func (f Figure) seriesName(d *experiment.Design, p scenario.Point, m measure.Metric) string {
 	sharesPlots := len(slices.Concat(f.plots...)) > len(f.plots)
 	if sharesPlots && (len(d.Points) == 1 || isReference(m)) {
 		return text.Words(m.Name)
@@ -35,7 +35,7 @@ func (f Figure) seriesName(d *experiment.Design, p scenario.Point, m sim.Metric)
 }
 
 // seriesAxis returns the y axis that some metrics share.
-func (r *Report) seriesAxis(f Figure, metrics []sim.Metric) render.Axis {
+func (r *Report) seriesAxis(f Figure, metrics []measure.Metric) render.Axis {
 	results := slices.DeleteFunc(slices.Clone(metrics), isReference)
 	switch len(results) {
 	case 0:
@@ -46,14 +46,14 @@ func (r *Report) seriesAxis(f Figure, metrics []sim.Metric) render.Axis {
 
 	base := scenario.MetricNamed(results[0].Base())
 	axis := r.axisOnClock(f.clock, base)
-	if slices.ContainsFunc(results, func(m sim.Metric) bool { return m.Base() != base.Name }) {
+	if slices.ContainsFunc(results, func(m measure.Metric) bool { return m.Base() != base.Name }) {
 		axis.Label = r.unitLabel(f.clock, base)
 	}
 	return axis
 }
 
 // axisOnClock is metricAxis for a series. Over time, a total becomes a rate.
-func (r *Report) axisOnClock(c clock, m sim.Metric) render.Axis {
+func (r *Report) axisOnClock(c clock, m measure.Metric) render.Axis {
 	axis := r.metricAxis(m)
 	if c == runClock && m.IsTotal() {
 		axis.Name += "_per_" + r.timeUnitName()
@@ -63,7 +63,7 @@ func (r *Report) axisOnClock(c clock, m sim.Metric) render.Axis {
 }
 
 // unitLabel returns the label of an axis for several metrics that have the unit of m.
-func (r *Report) unitLabel(c clock, m sim.Metric) string {
+func (r *Report) unitLabel(c clock, m measure.Metric) string {
 	switch {
 	case m.Unit == "fraction":
 		return "fraction (%)"
@@ -110,17 +110,17 @@ func (r *Report) seriesSubject(f Figure) string {
 }
 
 // explainSeries returns the text below the curves of some metrics.
-func (r *Report) explainSeries(c clock, curves []render.Series, metrics []sim.Metric) string {
+func (r *Report) explainSeries(c clock, curves []render.Series, metrics []measure.Metric) string {
 	if c == delayClock || c == cycleClock {
 		return r.explainCurves(curves, metrics...)
 	}
 
 	sentences := []string{r.explainMeans(r.runsText(), curves)}
-	if c == runClock && slices.ContainsFunc(metrics, sim.Metric.IsRate) {
+	if c == runClock && slices.ContainsFunc(metrics, measure.Metric.IsRate) {
 		sentences = append(sentences, "A rate is the mean since the previous point.")
 	}
 	hasStream := r.design.AnyPoint(func(p scenario.Point) bool { return p.Setup.Load.Count > 1 })
-	isCoverage := func(m sim.Metric) bool { return m.Base() == "coverage" || m.Name == "residue" }
+	isCoverage := func(m measure.Metric) bool { return m.Base() == "coverage" || m.Name == "residue" }
 	if c == runClock && hasStream && slices.ContainsFunc(metrics, isCoverage) {
 		sentences = append(sentences, "All messages that were published so far count.")
 	}
@@ -143,7 +143,7 @@ func (r *Report) explainSeries(c clock, curves []render.Series, metrics []sim.Me
 }
 
 // keepsLastValue reports whether a mean over time includes runs that have ended before the last step.
-func (p Summary) keepsLastValue(metrics []sim.Metric) bool {
+func (p Summary) keepsLastValue(metrics []measure.Metric) bool {
 	lastStep := p.inUnits(p.recordedLength() - p.step())
 	for _, m := range metrics {
 		endsEarly := func(run experiment.Run) bool {
@@ -158,7 +158,7 @@ func (p Summary) keepsLastValue(metrics []sim.Metric) bool {
 }
 
 // surveySeries reports whether the curves of a metric have any mean, and whether some mean lacks a run.
-func (r *Report) surveySeries(c clock, m sim.Metric) (hasValue, lacksRun bool) {
+func (r *Report) surveySeries(c clock, m measure.Metric) (hasValue, lacksRun bool) {
 	for _, p := range r.Points {
 		_, values := p.series(c, m)
 		for _, s := range values {

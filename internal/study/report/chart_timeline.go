@@ -8,8 +8,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
@@ -73,7 +73,9 @@ func (r *Report) timelineOrSubstitute(f Figure) (render.Chart, error) {
 // run for another figure.
 func (r *Report) hasTimelines() bool {
 	for _, p := range r.Points {
-		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Series[sim.DeadHealthy] == nil }) {
+		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool {
+			return run.Series[measure.DeadHealthy] == nil
+		}) {
 			return false
 		}
 	}
@@ -118,7 +120,7 @@ func (r *Report) timelineChart(f Figure) (render.Chart, error) {
 }
 
 // endOf returns the time at which a run with a timeline ended.
-func endOf(run experiment.Run) float64 { return run.Series[sim.DeadHealthy].End() }
+func endOf(run experiment.Run) float64 { return run.Series[measure.DeadHealthy].End() }
 
 // A countPlotter returns the plots of a point for the times from 0 to end. keys holds the swept values of the point.
 type countPlotter func(p Summary, keys []string, end float64) []render.Subplot
@@ -167,8 +169,8 @@ func (r *Report) peaksMeaning(end float64) string {
 
 // meanPeaks divides the times from 0 to end into even steps. It returns the peak of a run's curve within each step,
 // averaged over the runs of the point.
-func (p Summary) meanPeaks(curveOf func(experiment.Run) sim.Curve, end float64) (s render.Series) {
-	var curves []sim.Curve
+func (p Summary) meanPeaks(curveOf func(experiment.Run) measure.Curve, end float64) (s render.Series) {
+	var curves []measure.Curve
 	for _, run := range p.Runs {
 		curves = append(curves, curveOf(run))
 	}
@@ -188,7 +190,7 @@ func (p Summary) meanPeaks(curveOf func(experiment.Run) sim.Curve, end float64) 
 		previous = at
 	}
 
-	addSeries(&s, times, peaks, sim.Metric{})
+	addSeries(&s, times, peaks, measure.Metric{})
 	s.Low, s.High = nil, nil // a timeline has no intervals
 	return s
 }

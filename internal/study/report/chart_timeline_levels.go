@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 )
 
 // This file counts the members at each level, for the timeline of several runs and for the CSV of any timeline.
 
-// A shownLevel says how a timeline shows a sim.Level.
+// A shownLevel says how a timeline shows a measure.Level.
 type shownLevel struct {
-	level sim.Level
+	level measure.Level
 	name  string // the name in the legend
 	state string // the value of the CSV column "state"; no curve of splitPlots has it
 	grade render.Grade
@@ -21,9 +21,9 @@ type shownLevel struct {
 
 // levels is in the order of the legend.
 var levels = []shownLevel{
-	{sim.Suspected, "suspected", "only suspected", render.Mild},
-	{sim.DeadForFew, "dead for a few nodes", "dead for a few nodes", render.Serious},
-	{sim.DeadForPool, "dead for the pool", "dead for the pool", render.Severe},
+	{measure.Suspected, "suspected", "only suspected", render.Mild},
+	{measure.DeadForFew, "dead for a few nodes", "dead for a few nodes", render.Serious},
+	{measure.DeadForPool, "dead for the pool", "dead for the pool", render.Severe},
 }
 
 const levelsMeaning = "A member is dead for the pool while most other running nodes list it as dead."
@@ -35,7 +35,7 @@ func levelNames() (names []string) {
 	return names
 }
 
-func gradeOf(level sim.Level) render.Grade {
+func gradeOf(level measure.Level) render.Grade {
 	for _, shown := range levels {
 		if shown.level == level {
 			return shown.grade
@@ -49,7 +49,7 @@ func gradeOf(level sim.Level) render.Grade {
 func (f Figure) levelPlots(p Summary, keys []string, end float64) []render.Subplot {
 	var curves []render.Series
 	for _, shown := range levels {
-		count := func(run experiment.Run) sim.Curve { return membersAt(shown.level, run.Periods) }
+		count := func(run experiment.Run) measure.Curve { return membersAt(shown.level, run.Periods) }
 		curve := p.meanPeaks(count, end)
 		curve.Name = f.legendName(shown.name)
 		curve.Keys = slices.Concat(keys, []string{shown.state})
@@ -65,7 +65,7 @@ func (f Figure) levelPlots(p Summary, keys []string, end float64) []render.Subpl
 
 // membersAt returns the number of members at a level over time. An open period stays in the count after the end of the
 // run, so that the mean over runs of different lengths shows no recovery that did not happen.
-func membersAt(level sim.Level, periods []sim.Period) sim.Curve {
+func membersAt(level measure.Level, periods []measure.Period) measure.Curve {
 	// Of the changes at one time, the ends come first, so that consecutive periods do not add up. Only a period without
 	// a length ends last, so that it makes a peak.
 	const ending, beginning, endingAtOnce = 0, 1, 2
@@ -90,11 +90,11 @@ func membersAt(level sim.Level, periods []sim.Period) sim.Curve {
 	}
 	slices.SortFunc(changes, func(a, b change) int { return cmp.Or(cmp.Compare(a.at, b.at), a.order-b.order) })
 
-	curve := sim.Curve{{}}
+	curve := measure.Curve{{}}
 	count := 0.0
 	for _, c := range changes {
 		count += c.step
-		curve = append(curve, sim.Point{Time: c.at, Value: count})
+		curve = append(curve, measure.Point{Time: c.at, Value: count})
 	}
 	return curve
 }

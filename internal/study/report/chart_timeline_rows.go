@@ -9,7 +9,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/render"
 )
 
@@ -25,7 +25,7 @@ const (
 // A memberHistory is what happened to one member in a run.
 type memberHistory struct {
 	node    int
-	periods []sim.Period
+	periods []measure.Period
 	outages []render.Bar // the times in which the member was really down
 }
 
@@ -155,7 +155,7 @@ func mostImportant(members []memberHistory, limit int) (shown, omitted []memberH
 }
 
 // worstLevel returns the worst level of the member, or 0 if no node noticed that it was down.
-func (m memberHistory) worstLevel() (worst sim.Level) {
+func (m memberHistory) worstLevel() (worst measure.Level) {
 	for _, period := range m.periods {
 		worst = max(worst, period.Level)
 	}
@@ -215,7 +215,7 @@ func (r *Report) rowsTitle(p Summary, omitted []memberHistory) string {
 func omittedMembersText(omitted []memberHistory) string {
 	dead := 0
 	for _, m := range omitted {
-		if m.worstLevel() > sim.Suspected {
+		if m.worstLevel() > measure.Suspected {
 			dead++
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/render"
 )
 
@@ -95,17 +95,17 @@ func TestEachPointHasAPanelWithLimitedRows(t *testing.T) {
 }
 
 func TestTheMostImportantMembersGetRows(t *testing.T) {
-	at := func(level sim.Level, from, until float64) []sim.Period {
-		return []sim.Period{{Level: level, From: from, Until: until}}
+	at := func(level measure.Level, from, until float64) []measure.Period {
+		return []measure.Period{{Level: level, From: from, Until: until}}
 	}
 	down := []render.Bar{{From: 0, Until: 100}}
 	members := []memberHistory{
 		{node: 1, outages: down},
-		{node: 2, periods: at(sim.Suspected, 0, 1)},
-		{node: 3, periods: at(sim.Suspected, 0, 90)},
-		{node: 4, periods: at(sim.DeadForFew, 5, 5)},
-		{node: 5, periods: at(sim.DeadForPool, 5, 100), outages: down},
-		{node: 6, periods: at(sim.DeadForPool, 5, 6)},
+		{node: 2, periods: at(measure.Suspected, 0, 1)},
+		{node: 3, periods: at(measure.Suspected, 0, 90)},
+		{node: 4, periods: at(measure.DeadForFew, 5, 5)},
+		{node: 5, periods: at(measure.DeadForPool, 5, 100), outages: down},
+		{node: 6, periods: at(measure.DeadForPool, 5, 6)},
 	}
 
 	for limit := range len(members) + 1 {
@@ -117,13 +117,13 @@ func TestTheMostImportantMembersGetRows(t *testing.T) {
 }
 
 func TestPeriodsAreCountedByLevel(t *testing.T) {
-	curve := membersAt(sim.DeadForPool, []sim.Period{
-		{Node: 1, Level: sim.DeadForPool, From: 2, Until: 3},
-		{Node: 2, Level: sim.DeadForPool, From: 1, Until: 2},
-		{Node: 3, Level: sim.DeadForFew, From: 0, Until: 10},
-		{Node: 4, Level: sim.DeadForPool, From: 5, Until: 5},
-		{Node: 5, Level: sim.DeadForPool, From: 8, Until: 10, IsOpen: true},
-		{Node: 6, Level: sim.DeadForPool, From: 9, Until: 10},
+	curve := membersAt(measure.DeadForPool, []measure.Period{
+		{Node: 1, Level: measure.DeadForPool, From: 2, Until: 3},
+		{Node: 2, Level: measure.DeadForPool, From: 1, Until: 2},
+		{Node: 3, Level: measure.DeadForFew, From: 0, Until: 10},
+		{Node: 4, Level: measure.DeadForPool, From: 5, Until: 5},
+		{Node: 5, Level: measure.DeadForPool, From: 8, Until: 10, IsOpen: true},
+		{Node: 6, Level: measure.DeadForPool, From: 9, Until: 10},
 	})
 
 	assert.Equal(t, 1.0, curve.Peak(0, 4), "consecutive periods do not add up")

@@ -10,28 +10,28 @@ import (
 	"unicode/utf8"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
 )
 
 // metricLabel returns the name of a metric on an axis, and its unit in parentheses unless the name implies it.
-func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
+func (r *Report) metricLabel(m measure.Metric) (name, unit string) {
 	switch {
 	case m.Unit == "time":
 		return timeLabel(m), " (" + r.unitOf("time") + ")"
 	case hasUsersUnit(m):
 		return text.Words(m.Axis), " (" + m.Unit + ")"
-	case sim.IsUsersMetric(m.Base()):
+	case measure.IsUsersMetric(m.Base()):
 		return text.Words(m.Axis), ""
 	}
 	return m.Axis, ""
 }
 
 // timeLabel returns the name of a time on an axis.
-func timeLabel(m sim.Metric) string {
+func timeLabel(m measure.Metric) string {
 	shortNames := map[string]string{
 		"t_avg":        "mean delivery time",
 		"t_last":       "time to last delivery",
@@ -53,8 +53,8 @@ func timeLabel(m sim.Metric) string {
 
 // explainCurves returns the text below a plot of the metrics: what its curves and bands are, and which runs they leave
 // out.
-func (r *Report) explainCurves(curves []render.Series, metrics ...sim.Metric) string {
-	partial := slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return r.partialRuns(m) == "" })
+func (r *Report) explainCurves(curves []render.Series, metrics ...measure.Metric) string {
+	partial := slices.DeleteFunc(slices.Clone(metrics), func(m measure.Metric) bool { return r.partialRuns(m) == "" })
 	runs := text.Count(r.design.Runs, "run")
 	if len(partial) == 0 {
 		return r.explainMeans(runs, curves)
@@ -111,7 +111,7 @@ func (r *Report) runsText() string {
 
 // missedNodesText returns the end of a caption if the metrics count only the nodes that were reached, and many were
 // not. Otherwise it returns "".
-func (r *Report) missedNodesText(metrics []sim.Metric) (ending string) {
+func (r *Report) missedNodesText(metrics []measure.Metric) (ending string) {
 	for _, note := range r.missedNodesNotes(scenario.MetricNames(metrics)...) {
 		ending += " Note: " + note + "."
 	}
@@ -125,9 +125,9 @@ func (r *Report) omittedRowsText(f Figure, counted int) string {
 	all := 0
 	for _, p := range r.pointsAlong(f) {
 		switch per {
-		case sim.PerRun:
+		case measure.PerRun:
 			all += len(p.Runs)
-		case sim.PerMessage:
+		case measure.PerMessage:
 			all += p.measuredMessages()
 		default:
 			for _, run := range p.Runs {
@@ -139,7 +139,9 @@ func (r *Report) omittedRowsText(f Figure, counted int) string {
 	if counted >= all {
 		return ""
 	}
-	rows := map[sim.Per]string{sim.PerRun: "runs", sim.PerMessage: "messages", sim.PerNode: "live nodes of all runs"}
+	rows := map[measure.Per]string{
+		measure.PerRun: "runs", measure.PerMessage: "messages", measure.PerNode: "live nodes of all runs",
+	}
 	return fmt.Sprintf(" The plot leaves out %s of the %s %s, which have no measured value.",
 		text.Thousands(all-counted), text.Thousands(all), rows[per])
 }
@@ -173,7 +175,7 @@ func hasInterval(s render.Series, k int) bool {
 }
 
 // partialRuns says how many runs per point have the metric, as in "9 to 10 of 10". It returns "" if all runs have it.
-func (r *Report) partialRuns(m sim.Metric) string {
+func (r *Report) partialRuns(m measure.Metric) string {
 	fewest, most := r.design.Runs, 0
 	for _, p := range r.Points {
 		if p.Expects(m) {

@@ -3,8 +3,8 @@ package report
 import (
 	"slices"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
 
@@ -35,7 +35,7 @@ func (r *Report) notedMetrics() []string {
 
 // rows lists the metrics in the table of a single point. That table has space for more metrics than the columns of a
 // sweep, so it adds the hops, the number of packets, and the metrics that a user's protocol declares.
-func (r *Report) rows() []sim.Metric {
+func (r *Report) rows() []measure.Metric {
 	const fewMetrics = 6 // a table with fewer metrics gets the hops and the number of packets
 	if r.choosesMetrics() {
 		return r.mainMetrics()
@@ -51,7 +51,7 @@ func (r *Report) rows() []sim.Metric {
 	}
 
 	info, membership := r.Points[0].Setup.Protocol.Info(), r.Points[0].Setup.Protocol.Membership()
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		if info.IsAdded && m.IsAmong(info.Metrics) {
 			names = append(names, m.Name)
 		}
@@ -69,7 +69,7 @@ func (r *Report) choosesMetrics() bool {
 
 // columns lists the metrics in a table of points or runs. These are the metrics of --metrics, or else as many of the
 // main metrics as fit a terminal.
-func (r *Report) columns() []sim.Metric {
+func (r *Report) columns() []measure.Metric {
 	if r.fitted != nil {
 		return r.fitted
 	}
@@ -82,7 +82,7 @@ func (r *Report) columns() []sim.Metric {
 		if len(r.fitted) == 1 || r.fits(r.fitted) {
 			break
 		}
-		r.fitted = slices.DeleteFunc(r.fitted, func(m sim.Metric) bool { return m.Name == name })
+		r.fitted = slices.DeleteFunc(r.fitted, func(m measure.Metric) bool { return m.Name == name })
 	}
 	return r.fitted
 }
@@ -108,7 +108,7 @@ func (r *Report) dispensableMetrics(main []string) []string {
 }
 
 // mainMetrics lists the chosenMetrics, or else those that answer the question of the experiment.
-func (r *Report) mainMetrics() []sim.Metric {
+func (r *Report) mainMetrics() []measure.Metric {
 	d := r.design
 	if chosen := r.chosenMetrics(); chosen != nil {
 		return chosen
@@ -144,7 +144,7 @@ func (r *Report) mainMetrics() []sim.Metric {
 
 // applicable returns the named metrics that some run has or should have, without duplicates. A metric that should have
 // a value stays in the table even if it has none, so that a note can say why.
-func (r *Report) applicable(names []string) (metrics []sim.Metric) {
+func (r *Report) applicable(names []string) (metrics []measure.Metric) {
 	isReal := r.design.Scenario.Command == settings.Run
 	for i, name := range names {
 		if slices.Index(names, name) < i {

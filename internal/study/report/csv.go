@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"gossip/internal/files/textfile"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
 
@@ -122,7 +122,7 @@ func (r *Report) writeRows(w *textfile.CSVWriter) {
 }
 
 // rowHeader returns the header for rows that have the settings with these keys, the facts and the metrics.
-func (r *Report) rowHeader(keys []string, facts []fact, metrics []sim.Metric) []string {
+func (r *Report) rowHeader(keys []string, facts []fact, metrics []measure.Metric) []string {
 	settings := r.columnNames(keys)
 	values := r.valueColumns(metrics)
 
@@ -134,8 +134,8 @@ func (r *Report) rowHeader(keys []string, facts []fact, metrics []sim.Metric) []
 	}
 
 	taken := values
-	if r.rowKind() == sim.PerRun { // programs rely on param_messages, even if the metric messages has no column
-		usual := slices.DeleteFunc(scenario.MetricNames(sim.Metrics()), isLaterMetric)
+	if r.rowKind() == measure.PerRun { // programs rely on param_messages, even if the metric messages has no column
+		usual := slices.DeleteFunc(scenario.MetricNames(measure.Metrics()), isLaterMetric)
 		taken = slices.Concat(values, usual)
 	}
 	for i, name := range settings {
@@ -154,12 +154,12 @@ func (r *Report) rowHeader(keys []string, facts []fact, metrics []sim.Metric) []
 // isLaterMetric reports whether a name is that of a metric which the releases that introduced --every-run do not have,
 // or have only with a membership.
 func isLaterMetric(name string) bool {
-	m, isMetric := sim.LookupMetric(name)
+	m, isMetric := measure.LookupMetric(name)
 	return isMetric && (m.NeedsRequest() || name == "estimate" || name == "true_value")
 }
 
 // valueColumns names the columns that the metrics have in a row.
-func (r *Report) valueColumns(metrics []sim.Metric) (names []string) {
+func (r *Report) valueColumns(metrics []measure.Metric) (names []string) {
 	for _, m := range metrics {
 		if r.averagesRows() {
 			names = append(names, statColumns(m)...)
@@ -191,7 +191,7 @@ func (x row) appendValues(line []string, runs int) []string {
 }
 
 // statColumns names the columns of statCells.
-func statColumns(m sim.Metric) (names []string) {
+func statColumns(m measure.Metric) (names []string) {
 	for _, suffix := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
 		names = append(names, m.Name+suffix)
 	}
@@ -213,7 +213,7 @@ func statCells(s *Stat, runs int) []string {
 }
 
 // comparedMetrics returns the metrics that have columns for their differences.
-func (r *Report) comparedMetrics() []sim.Metric {
+func (r *Report) comparedMetrics() []measure.Metric {
 	if r.design.Baseline == nil {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 )
@@ -34,7 +34,7 @@ func (r *Report) needsSplit(f Figure) bool {
 // splitPlots plots the numbers of affected and healthy members of a point. keys holds the swept values of the point.
 func (f Figure) splitPlots(p Summary, keys []string, end float64) []render.Subplot {
 	curve := func(state, name, key string) render.Series {
-		s := p.meanPeaks(func(run experiment.Run) sim.Curve { return run.Series[key] }, end)
+		s := p.meanPeaks(func(run experiment.Run) measure.Curve { return run.Series[key] }, end)
 		s.Name = f.legendName(name)
 		s.Keys = slices.Concat(keys, []string{state})
 		return s
@@ -47,8 +47,8 @@ func (f Figure) splitPlots(p Summary, keys []string, end float64) []render.Subpl
 	}
 
 	return []render.Subplot{
-		plot(suspectedPlot, sim.SuspectedAffected, sim.SuspectedHealthy),
-		plot(deadPlot, sim.DeadAffected, sim.DeadHealthy),
+		plot(suspectedPlot, measure.SuspectedAffected, measure.SuspectedHealthy),
+		plot(deadPlot, measure.DeadAffected, measure.DeadHealthy),
 	}
 }
 

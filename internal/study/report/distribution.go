@@ -7,8 +7,8 @@ import (
 	"sort"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/spread"
-	"gossip/internal/sim"
 )
 
 // A population has the values of one metric in some nodes or runs.
@@ -18,8 +18,8 @@ type population struct {
 }
 
 // populationOf returns the values of a metric in the rows of a point.
-func (r *Report) populationOf(p Summary, m sim.Metric) (all population) {
-	for x := range r.rowsOf(p, []sim.Metric{m}) {
+func (r *Report) populationOf(p Summary, m measure.Metric) (all population) {
+	for x := range r.rowsOf(p, []measure.Metric{m}) {
 		all.size++
 		if value := x.values[0]; value != nil {
 			all.values = append(all.values, value.Mean)

@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // Flaps adds up the false alarms of all runs for each member, and sorts the members by descending count. A member
 // flaps when it is declared dead although it is alive. If a fault affects a member in only some of the runs, the member
 // can have two entries: one as affected, and one as healthy.
-func (s *Summary) Flaps() (flaps []sim.Flap) {
-	index := make(map[sim.Flap]int) // the position of each member in flaps; the keys have no Count
+func (s *Summary) Flaps() (flaps []measure.Flap) {
+	index := make(map[measure.Flap]int) // the position of each member in flaps; the keys have no Count
 	for _, run := range s.Runs {
 		for _, f := range run.Flaps {
-			member := sim.Flap{Node: f.Node, IsAffected: f.IsAffected}
+			member := measure.Flap{Node: f.Node, IsAffected: f.IsAffected}
 			if _, isListed := index[member]; !isListed {
 				index[member] = len(flaps)
 				flaps = append(flaps, member)
@@ -23,6 +23,6 @@ func (s *Summary) Flaps() (flaps []sim.Flap) {
 		}
 	}
 
-	slices.SortStableFunc(flaps, func(a, b sim.Flap) int { return cmp.Or(b.Count-a.Count, a.Node-b.Node) })
+	slices.SortStableFunc(flaps, func(a, b measure.Flap) int { return cmp.Or(b.Count-a.Count, a.Node-b.Node) })
 	return flaps
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -161,7 +161,7 @@ func (r *Report) messageMetrics() []string {
 // plottedMetric returns the metric on the y axis of a sweep. That is the figure's metric if it has one. Otherwise it is
 // the first metric of an observer, or the first metric about liars or the membership that is above 0 in some run, or
 // else the result of mainMetricOfWork.
-func (r *Report) plottedMetric(f Figure) sim.Metric {
+func (r *Report) plottedMetric(f Figure) measure.Metric {
 	d := r.design
 	if f.metric.Name != "" {
 		return f.metric
@@ -244,8 +244,8 @@ func (r *Report) pointName(p Summary) string {
 
 // liarMetrics names the metrics that show what liars achieve.
 func liarMetrics() []string {
-	isAboutOthers := func(m sim.Metric) bool { return !m.HasNeed(settings.Liars) }
-	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), isAboutOthers))
+	isAboutOthers := func(m measure.Metric) bool { return !m.HasNeed(settings.Liars) }
+	return scenario.MetricNames(slices.DeleteFunc(measure.Metrics(), isAboutOthers))
 }
 
 // countedNodes names the nodes that the metrics count, or returns "" if they count all.

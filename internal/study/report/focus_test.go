@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -108,7 +108,7 @@ func TestNotesAboutRunsThatStoppedEarly(t *testing.T) {
 		d.Runs = len(coverage)
 		var runs []*experiment.Run
 		for _, value := range coverage {
-			var r sim.Result
+			var r measure.Result
 			r.Set("coverage", value)
 			r.Set("t_last", value)
 			if value >= 0.9 {

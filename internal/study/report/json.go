@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -29,7 +29,7 @@ type Result struct {
 
 	Baseline text.Object `json:"baseline,omitempty"` // the values of --baseline
 
-	Per      sim.Per     `json:"per,omitempty"`       // the kind of the rows of the points
+	Per      measure.Per `json:"per,omitempty"`       // the kind of the rows of the points
 	RowUnits text.Object `json:"row_units,omitempty"` // the unit of each metric in these rows
 
 	scenario.Provenance
@@ -44,11 +44,11 @@ type pointResult struct {
 	End     map[trace.End]int `json:"end"`             // how many runs ended in which way
 	Hops    []float64         `json:"hops"`            // mean number of deliveries at hop 0, 1, ...
 	Curve   []CyclePoint      `json:"curve,omitempty"` // only if the protocol learns
-	Flaps   []sim.Flap        `json:"flaps,omitempty"` // see Summary.Flaps
+	Flaps   []measure.Flap    `json:"flaps,omitempty"` // see Summary.Flaps
 
-	// Deaths and StillDead are the sums over the runs; see sim.Result.
-	Deaths    sim.Deaths `json:"deaths,omitzero"`
-	StillDead sim.Deaths `json:"still_dead,omitzero"`
+	// Deaths and StillDead are the sums over the runs; see measure.Result.
+	Deaths    measure.Deaths `json:"deaths,omitzero"`
+	StillDead measure.Deaths `json:"still_dead,omitzero"`
 
 	Results []runResult `json:"results,omitempty"` // the individual runs, with --per run
 	Notes   []string    `json:"notes,omitempty"`   // the caveats about this point that not all points have
@@ -122,7 +122,7 @@ func (r *Report) addNotes(result *Result) {
 	}
 }
 
-func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
+func (r *Report) pointResult(p Summary, metrics []measure.Metric) pointResult {
 	sums := r.incidentOf(p)
 	result := pointResult{
 		Runs:  len(p.Runs),
@@ -161,7 +161,7 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 	return result
 }
 
-func newRunResult(run experiment.Run, metrics []sim.Metric) runResult {
+func newRunResult(run experiment.Run, metrics []measure.Metric) runResult {
 	result := runResult{
 		Run:  run.Number + 1,
 		Seed: run.Seed,

@@ -5,7 +5,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // RowResult is a time, a message or a node in JSON.
@@ -29,9 +29,9 @@ func (r *Report) RowResults(point int) iter.Seq[RowResult] {
 		for x := range r.rowsOf(r.Points[point], metrics) {
 			var result RowResult
 			switch r.rowKind() {
-			case sim.PerTime:
+			case measure.PerTime:
 				result.Time = &x.time
-			case sim.PerMessage:
+			case measure.PerMessage:
 				result.Message = x.id
 			default:
 				result = RowResult{Run: x.run.Number + 1, Node: x.id, Name: names.Name(x.id)}
@@ -46,7 +46,7 @@ func (r *Report) RowResults(point int) iter.Seq[RowResult] {
 }
 
 // valuesByName returns the value of RowResult.Metrics.
-func (x row) valuesByName(metrics []sim.Metric) map[string]any {
+func (x row) valuesByName(metrics []measure.Metric) map[string]any {
 	values := make(map[string]any)
 	for i, value := range x.values {
 		switch {

@@ -6,9 +6,10 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/measure/peergraph"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -78,14 +79,14 @@ func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
 }
 
 // whyMissing returns the reason why a run of a point has no value of a metric.
-func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string {
+func (r *Report) whyMissing(p Summary, run experiment.Run, m measure.Metric) string {
 	isReal := r.design.Scenario.Command == settings.Run
 	switch {
 	case !p.Expects(m):
 		return whyNotExpected(p, m)
 	case m.IsObserved():
 		return m.Owner() + " has measured NaN or an infinite value, as after a division by 0"
-	case !isReal && sim.IsUsersMetric(m.Name):
+	case !isReal && measure.IsUsersMetric(m.Name):
 		return m.Owner() + " has measured only NaN, as after a division by 0"
 	case isReal && m.IsSimulatedOnly():
 		return "real processes do not measure this; try gossip simulate"
@@ -116,7 +117,7 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m sim.Metric) string 
 
 // whyNotExpected returns the reason why a metric does not apply to the settings of a point. The reason does not name
 // the protocol, so that all protocols of a sweep can share one note.
-func whyNotExpected(p Summary, m sim.Metric) string {
+func whyNotExpected(p Summary, m measure.Metric) string {
 	switch {
 	case m.HasNeed(settings.Spreading) && (p.Aggregates() || p.Learns()):
 		return "the protocol spreads no messages"
@@ -134,7 +135,7 @@ func whyNotExpected(p Summary, m sim.Metric) string {
 }
 
 // ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
-func ownReason(run experiment.Run, m sim.Metric) string {
+func ownReason(run experiment.Run, m measure.Metric) string {
 	switch metric := likeMetric(m.Name); metric {
 	// These are the metrics of messages and of the shared state.
 	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
@@ -179,7 +180,7 @@ func ownReason(run experiment.Run, m sim.Metric) string {
 }
 
 // isUnknownToRelease reports whether a simulated run comes from a release that did not have a metric of incidents.
-func isUnknownToRelease(p Summary, run experiment.Run, m sim.Metric) bool {
+func isUnknownToRelease(p Summary, run experiment.Run, m measure.Metric) bool {
 	predatesIncidents := detectsFailures(*p.Point) && !has(run, "pool_deaths")
 	return predatesIncidents && slices.Contains(incidentMetrics(), m.Name)
 }
@@ -206,10 +207,10 @@ func (p Summary) timelineOf(run experiment.Run) fault.Timeline {
 }
 
 // whyNoGraphMetric returns the reason why a run lacks a metric of the graph.
-func whyNoGraphMetric(p Summary, run experiment.Run, m sim.Metric) string {
+func whyNoGraphMetric(p Summary, run experiment.Run, m measure.Metric) string {
 	switch {
-	case run.Live > sim.MaxUnequalViews && detectsFailures(*p.Point):
-		return "the full views of more than " + text.Thousands(sim.MaxUnequalViews) + " live nodes differ"
+	case run.Live > peergraph.MaxUnequalViews && detectsFailures(*p.Point):
+		return "the full views of more than " + text.Thousands(peergraph.MaxUnequalViews) + " live nodes differ"
 	case m.Name == "path_length":
 		return "no two live nodes are connected"
 	}
@@ -252,7 +253,7 @@ func hasOutages(p Summary) bool {
 }
 
 // isCountOfPackets reports whether real nodes compute a metric from their counters of sent packets.
-func isCountOfPackets(m sim.Metric) bool {
+func isCountOfPackets(m measure.Metric) bool {
 	return m.Name == "traffic" || m.Unit == "packets" || m.Unit == "bytes"
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -37,17 +37,17 @@ func (r *Report) gapInRows(p Summary, metric string) (g gap, hasGap bool) {
 
 // hasRowWith reports whether some time, node or message of a run has a value of a metric. end is the end of the longest
 // run, after which no row shows a rate.
-func hasRowWith(run experiment.Run, m sim.Metric, end float64) bool {
-	isShown := func(point sim.Point) bool { return !math.IsNaN(point.Value) && (point.Time < end || !m.IsRate()) }
+func hasRowWith(run experiment.Run, m measure.Metric, end float64) bool {
+	isShown := func(point measure.Point) bool { return !math.IsNaN(point.Value) && (point.Time < end || !m.IsRate()) }
 	return len(run.Rows[m.Name]) > 0 || slices.ContainsFunc(run.Series[m.Name], isShown)
 }
 
 // whyNoRows returns the reason why no row of a run has a value of a metric.
-func (r *Report) whyNoRows(p Summary, run experiment.Run, m sim.Metric) string {
+func (r *Report) whyNoRows(p Summary, run experiment.Run, m measure.Metric) string {
 	switch {
 	case !has(run, m.Name):
 		return r.whyMissing(p, run, m)
-	case r.rowKind() == sim.PerTime && m.IsRate():
+	case r.rowKind() == measure.PerTime && m.IsRate():
 		return "a rate needs some time, and the run ended at time 0 or during the warm-up"
 	}
 	return "it was measured only for the whole run"
@@ -55,15 +55,15 @@ func (r *Report) whyNoRows(p Summary, run experiment.Run, m sim.Metric) string {
 
 // whySomeRowsLack returns the reason why only some nodes or messages of a run have a value of a metric. It returns ""
 // if all have one. Times need no reason: their values are absent before there is anything to measure, or after the end.
-func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m sim.Metric) string {
+func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m measure.Metric) string {
 	values := len(run.Rows[m.Name])
 
 	switch r.rowKind() {
-	case sim.PerNode:
+	case measure.PerNode:
 		if values < len(p.nodesWithRows(run)) {
 			return whyNodeLacks(p, m)
 		}
-	case sim.PerMessage:
+	case measure.PerMessage:
 		accepted, _ := run.Value("accepted")
 		if values < int(accepted) {
 			return cmp.Or(ownReason(*run, m), unknownReason)
@@ -76,7 +76,7 @@ func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m sim.Metric) s
 }
 
 // whyNodeLacks returns the reason why a node that has a row lacks a value that other nodes have.
-func whyNodeLacks(p Summary, m sim.Metric) string {
+func whyNodeLacks(p Summary, m measure.Metric) string {
 	countsAllNodes := p.Setup.Load.Subscribers == 0 && !slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)
 	switch m.Name {
 	case "t", "hop":

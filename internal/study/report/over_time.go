@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 )
 
 // This file averages the curves of a point's runs, for the tables and plots over time.
@@ -55,7 +55,7 @@ func (p Summary) rowTimes(step time.Duration) (times []float64) {
 
 // overTime returns a metric at each of the ascending times, over the runs that have a value. An element is nil if no
 // run has one. A rate is the mean since the previous time. Another metric keeps its final value after the end of a run.
-func (p Summary) overTime(m sim.Metric, times []float64) []*Stat {
+func (p Summary) overTime(m measure.Metric, times []float64) []*Stat {
 	stats := make([]*Stat, len(times))
 	previous := -1.0 // round 0 is the only first row that has a rate
 	for i, at := range times {
@@ -92,7 +92,7 @@ func (p Summary) statOfRuns(values []float64) *Stat {
 
 // perMessage returns a metric for each message, over the runs that have a value. Element i is for the message at the
 // position i+1. It is nil if no run has a value, as for a warm-up message.
-func (p Summary) perMessage(m sim.Metric) []*Stat {
+func (p Summary) perMessage(m measure.Metric) []*Stat {
 	values := make([][]float64, p.Setup.Load.Count)
 	for _, run := range p.Runs {
 		for position, value := range run.Rows[m.Name].All {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // A paperTable is the table of results with readable names and units, before it is written as LaTeX or Markdown. Its
@@ -136,7 +136,7 @@ func (r *Report) paperKeys(p Summary) []string {
 }
 
 // paperTitle returns the heading of a metric, with its unit.
-func (r *Report) paperTitle(m sim.Metric) string {
+func (r *Report) paperTitle(m measure.Metric) string {
 	name, unit := r.metricLabel(m)
 	if scaleName := r.scaleOf(m).name; scaleName != "" {
 		unit = " (" + scaleName + ")"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -19,8 +19,8 @@ type Report struct {
 	Made        int  // the number of finished runs
 	Interrupted bool // some runs were not finished
 
-	fitted     []sim.Metric // the cached result of columns
-	fittedRows *rowTable    // the cached result of rowTable
+	fitted     []measure.Metric // the cached result of columns
+	fittedRows *rowTable        // the cached result of rowTable
 }
 
 // Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
@@ -78,7 +78,7 @@ func (r *Report) hasMetric(metric string) bool {
 }
 
 // metrics lists the chosenMetrics, or else all metrics for which some run has a value, and those that flags name.
-func (r *Report) metrics() []sim.Metric {
+func (r *Report) metrics() []measure.Metric {
 	if chosen := r.chosenMetrics(); chosen != nil {
 		return chosen
 	}
@@ -88,14 +88,14 @@ func (r *Report) metrics() []sim.Metric {
 	if r.hasMetric("coverage") {
 		kept = []string{"t_last", "ldh", "mean_hop"}
 	}
-	missing := func(m sim.Metric) bool { return !r.hasMetric(m.Name) && !slices.Contains(kept, m.Name) }
-	return r.withAxisMetrics(slices.DeleteFunc(slices.Clone(sim.Metrics()), missing))
+	missing := func(m measure.Metric) bool { return !r.hasMetric(m.Name) && !slices.Contains(kept, m.Name) }
+	return r.withAxisMetrics(slices.DeleteFunc(slices.Clone(measure.Metrics()), missing))
 }
 
 // chosenMetrics lists the metrics to which the flags limit the results. It returns nil if they set no limit.
-func (r *Report) chosenMetrics() []sim.Metric {
+func (r *Report) chosenMetrics() []measure.Metric {
 	s := r.design.Scenario
-	choosesColumn := s.Per == sim.PerRun && s.Metric != "" && !s.ShowsAll
+	choosesColumn := s.Per == measure.PerRun && s.Metric != "" && !s.ShowsAll
 	if s.Metrics == nil && !choosesColumn {
 		return nil
 	}
@@ -103,13 +103,13 @@ func (r *Report) chosenMetrics() []sim.Metric {
 }
 
 // withAxisMetrics adds the metrics of --metric and --against to a list, if these flags ask for columns.
-func (r *Report) withAxisMetrics(metrics []sim.Metric) []sim.Metric {
+func (r *Report) withAxisMetrics(metrics []measure.Metric) []measure.Metric {
 	s := r.design.Scenario
 	if !s.MetricIsColumn() {
 		return metrics
 	}
 
-	for _, m := range []sim.Metric{scenario.MetricNamed(s.Metric), r.design.Against.Metric} {
+	for _, m := range []measure.Metric{scenario.MetricNamed(s.Metric), r.design.Against.Metric} {
 		if m.Name != "" && !slices.Contains(metrics, m) {
 			metrics = append(slices.Clip(metrics), m)
 		}

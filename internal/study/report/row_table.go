@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file chooses the table that shows the rows of --per to a reader, and lays it out for text and for papers.
@@ -21,9 +21,9 @@ type rowTable struct {
 	details []heading // further columns at the right, which a paper omits
 	lines   []tableLine
 
-	metrics    []sim.Metric // the metrics that the table shows
-	shortening string       // says what the table shows in place of all rows; "" if it has all
-	meaning    string       // says what the numbers are, for a caption
+	metrics    []measure.Metric // the metrics that the table shows
+	shortening string           // says what the table shows in place of all rows; "" if it has all
+	meaning    string           // says what the numbers are, for a caption
 }
 
 // A heading names a column of a rowTable.
@@ -56,13 +56,13 @@ func (r *Report) rowTable() *rowTable {
 			r.fittedRows = t
 			return t
 		}
-		metrics = slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return m == dispensable[0] })
+		metrics = slices.DeleteFunc(slices.Clone(metrics), func(m measure.Metric) bool { return m == dispensable[0] })
 		dispensable = dispensable[1:]
 	}
 }
 
 // mainRowMetrics lists the metrics that the table for --per has if it has space for them.
-func (r *Report) mainRowMetrics() []sim.Metric {
+func (r *Report) mainRowMetrics() []measure.Metric {
 	if r.design.Scenario.HasRows() {
 		return r.design.RowMetrics
 	}
@@ -71,14 +71,14 @@ func (r *Report) mainRowMetrics() []sim.Metric {
 
 // dispensableRowMetrics lists the metrics in the order in which a table that is too large omits them. The first metric
 // and that of --against always stay.
-func (r *Report) dispensableRowMetrics(metrics []sim.Metric) []sim.Metric {
+func (r *Report) dispensableRowMetrics(metrics []measure.Metric) []measure.Metric {
 	others := slices.Clone(metrics[min(1, len(metrics)):])
 	slices.Reverse(others)
-	return slices.DeleteFunc(others, func(m sim.Metric) bool { return m == r.design.Against.Metric })
+	return slices.DeleteFunc(others, func(m measure.Metric) bool { return m == r.design.Against.Metric })
 }
 
 // bestRowTable returns the first layout that fits a terminal, or else the last one.
-func (r *Report) bestRowTable(metrics []sim.Metric) (t *rowTable, fits bool) {
+func (r *Report) bestRowTable(metrics []measure.Metric) (t *rowTable, fits bool) {
 	layouts := r.layoutsOfValues
 	if r.averagesRows() {
 		layouts = r.layoutsOfMeans
@@ -103,7 +103,7 @@ func (r *Report) finishedPoints() (points []*Summary) {
 }
 
 // rowHeading returns the heading for the values of a metric in a scale.
-func (r *Report) rowHeading(m sim.Metric, in scale) heading {
+func (r *Report) rowHeading(m measure.Metric, in scale) heading {
 	title, _ := r.metricLabel(m)
 	h := heading{name: m.Name, title: text.Capitalized(text.Words(title))}
 

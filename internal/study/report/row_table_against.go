@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file sums up the rows of nodes or runs by the metric of --against.
@@ -18,7 +18,7 @@ type rowGroup struct {
 
 // meansAgainst returns a table with the means of the metrics for each value of --against, or for each range of values.
 // It returns nil if --against names no metric, or if there is nothing to compare.
-func (r *Report) meansAgainst(metrics []sim.Metric) *rowTable {
+func (r *Report) meansAgainst(metrics []measure.Metric) *rowTable {
 	against := r.design.Against.Metric
 	others := withoutMetric(metrics, against)
 	if against.Name == "" || len(others) == 0 {
@@ -54,12 +54,12 @@ func (r *Report) meansAgainst(metrics []sim.Metric) *rowTable {
 
 // groupRows returns the groups of a point's rows, by their bins. It leaves out the rows that lack the value of
 // --against.
-func (r *Report) groupRows(p Summary, metrics []sim.Metric, bins binning) map[float64]*rowGroup {
+func (r *Report) groupRows(p Summary, metrics []measure.Metric, bins binning) map[float64]*rowGroup {
 	against := r.design.Against.Metric
 	unit := r.scaleOf(against).factor
 
 	groups := make(map[float64]*rowGroup)
-	for x := range r.rowsOf(p, append([]sim.Metric{against}, metrics...)) {
+	for x := range r.rowsOf(p, append([]measure.Metric{against}, metrics...)) {
 		if x.values[0] == nil {
 			continue
 		}

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 )
 
 // This file makes the tables of times and of messages, whose values are means over the runs.
@@ -29,7 +29,7 @@ type excerpt struct {
 
 // layoutsOfMeans returns the possible tables, the most readable first: with a column for each point, and then with the
 // points below each other. Each comes with confidence intervals, and without them.
-func (r *Report) layoutsOfMeans(metrics []sim.Metric) (tables []*rowTable) {
+func (r *Report) layoutsOfMeans(metrics []measure.Metric) (tables []*rowTable) {
 	const maxColumns = 12 // more never fit
 	points := r.finishedPoints()
 	if len(points)*len(metrics) <= maxColumns && r.canShareRows(points) {
@@ -49,7 +49,7 @@ func (r *Report) layoutsOfMeans(metrics []sim.Metric) (tables []*rowTable) {
 // canShareRows reports whether the points have the same messages, or have similar lengths and were all sampled
 // at the multiples of one step.
 func (r *Report) canShareRows(points []*Summary) bool {
-	if r.rowKind() == sim.PerMessage {
+	if r.rowKind() == measure.PerMessage {
 		return !slices.ContainsFunc(points, func(p *Summary) bool {
 			load, first := p.Setup.Load, points[0].Setup.Load
 			return load.Count != first.Count || load.Warmup != first.Warmup
@@ -79,11 +79,11 @@ func longestStep(points []*Summary) (step float64) {
 
 // excerptOf returns at most limit rows of some points. It takes the shortest round step that allows this, once the
 // stretches in which nothing changes are reduced to their ends.
-func (r *Report) excerptOf(points []*Summary, metrics []sim.Metric, limit int) excerpt {
+func (r *Report) excerptOf(points []*Summary, metrics []measure.Metric, limit int) excerpt {
 	rowsBy := func(factor int) []row { return sharedTimeRows(points, metrics, factor) }
 	hasOwnStep := func(p *Summary) bool { return p.inUnits(p.step()) < longestStep(points) }
-	isThinned := r.rowKind() == sim.PerTime && slices.ContainsFunc(points, hasOwnStep)
-	if r.rowKind() == sim.PerMessage {
+	isThinned := r.rowKind() == measure.PerTime && slices.ContainsFunc(points, hasOwnStep)
+	if r.rowKind() == measure.PerMessage {
 		all := sharedMessageRows(points, metrics)
 		rowsBy = func(factor int) []row { return everyNthMessage(all, factor) }
 	}
@@ -103,7 +103,7 @@ func (r *Report) excerptOf(points []*Summary, metrics []sim.Metric, limit int) e
 }
 
 // sharedTimeRows returns the rows of some points side by side, with a multiple of their longest step.
-func sharedTimeRows(points []*Summary, metrics []sim.Metric, factor int) []row {
+func sharedTimeRows(points []*Summary, metrics []measure.Metric, factor int) []row {
 	length := func(p *Summary) float64 { return p.inUnits(p.recordedLength()) }
 	longest := slices.MaxFunc(points, func(a, b *Summary) int { return cmp.Compare(length(a), length(b)) })
 	step := time.Duration(math.Round(longestStep(points) * float64(longest.timeUnit())))
@@ -127,7 +127,7 @@ func sharedTimeRows(points []*Summary, metrics []sim.Metric, factor int) []row {
 }
 
 // sharedMessageRows returns the rows of some points side by side.
-func sharedMessageRows(points []*Summary, metrics []sim.Metric) []row {
+func sharedMessageRows(points []*Summary, metrics []measure.Metric) []row {
 	var ofPoints [][]row
 	for _, p := range points {
 		ofPoints = append(ofPoints, p.messageRows(metrics))
@@ -180,9 +180,9 @@ func withoutRepeats(rows []row) (kept []row) {
 }
 
 // tableOfMeans returns the table for one excerpt of all points, or for an excerpt of each point.
-func (r *Report) tableOfMeans(excerpts []excerpt, metrics []sim.Metric, hasIntervals bool) *rowTable {
+func (r *Report) tableOfMeans(excerpts []excerpt, metrics []measure.Metric, hasIntervals bool) *rowTable {
 	t := &rowTable{keys: []heading{{name: "message"}}, shortening: r.shorteningOf(excerpts, metrics)}
-	if r.rowKind() == sim.PerTime {
+	if r.rowKind() == measure.PerTime {
 		t.keys = []heading{{name: "time", unit: r.unitOf("time")}}
 	}
 	if !hasIntervals && r.design.Runs > 1 {
@@ -201,7 +201,7 @@ func (r *Report) tableOfMeans(excerpts []excerpt, metrics []sim.Metric, hasInter
 	for _, e := range excerpts {
 		for _, x := range e.rows {
 			cells := []string{strconv.Itoa(x.id)}
-			if r.rowKind() == sim.PerTime {
+			if r.rowKind() == measure.PerTime {
 				cells[0] = strconv.FormatFloat(x.time, 'f', -1, 64)
 			}
 			for i, value := range x.values {
@@ -214,7 +214,7 @@ func (r *Report) tableOfMeans(excerpts []excerpt, metrics []sim.Metric, hasInter
 }
 
 // scalesOfExcerpts returns the scale of each metric.
-func scalesOfExcerpts(excerpts []excerpt, metrics []sim.Metric) (scales []scale) {
+func scalesOfExcerpts(excerpts []excerpt, metrics []measure.Metric) (scales []scale) {
 	means := make([][]float64, len(metrics))
 	for _, e := range excerpts {
 		for _, x := range e.rows {
@@ -242,10 +242,10 @@ func meanCell(mean *Stat, in scale, hasInterval bool) string {
 }
 
 // shorteningOf returns the value of rowTable.shortening.
-func (r *Report) shorteningOf(excerpts []excerpt, metrics []sim.Metric) string {
+func (r *Report) shorteningOf(excerpts []excerpt, metrics []measure.Metric) string {
 	isThinned := slices.ContainsFunc(excerpts, func(e excerpt) bool { return e.isThinned })
 	omitsRepeats := slices.ContainsFunc(excerpts, func(e excerpt) bool { return e.omitsRepeats })
-	hasRates := r.rowKind() == sim.PerTime && slices.ContainsFunc(metrics, sim.Metric.IsRate)
+	hasRates := r.rowKind() == measure.PerTime && slices.ContainsFunc(metrics, measure.Metric.IsRate)
 
 	switch {
 	case isThinned && hasRates:

@@ -7,14 +7,14 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // This file makes the tables of nodes and of runs, whose values are each from a single run.
 
 // layoutsOfValues returns the possible tables, the most readable first. A few rows are listed, and more rows are
 // replaced by their distribution.
-func (r *Report) layoutsOfValues(metrics []sim.Metric) []*rowTable {
+func (r *Report) layoutsOfValues(metrics []measure.Metric) []*rowTable {
 	points := r.finishedPoints()
 	count := 0
 	for _, p := range points {
@@ -39,7 +39,7 @@ func (r *Report) layoutsOfValues(metrics []sim.Metric) []*rowTable {
 	}
 
 	subject := text.Count(count, "run")
-	if r.rowKind() == sim.PerNode {
+	if r.rowKind() == measure.PerNode {
 		subject = fmt.Sprintf("%s of %s", text.Count(count, "node"), text.Count(r.Made, "run"))
 	}
 	for _, t := range tables {
@@ -51,7 +51,7 @@ func (r *Report) layoutsOfValues(metrics []sim.Metric) []*rowTable {
 
 // countRows returns the number of nodes or runs that have a row at a point.
 func (r *Report) countRows(p Summary) (count int) {
-	if r.rowKind() == sim.PerRun {
+	if r.rowKind() == measure.PerRun {
 		return len(p.Runs)
 	}
 	for i := range p.Runs {
@@ -61,9 +61,9 @@ func (r *Report) countRows(p Summary) (count int) {
 }
 
 // listOfRows returns a table with a line for each node or run. Without units, the values are not scaled either.
-func (r *Report) listOfRows(metrics []sim.Metric, hasUnits bool) *rowTable {
+func (r *Report) listOfRows(metrics []measure.Metric, hasUnits bool) *rowTable {
 	t := &rowTable{keys: []heading{{name: "run"}}, meaning: "Each value is from a single run."}
-	if r.rowKind() == sim.PerNode {
+	if r.rowKind() == measure.PerNode {
 		t.keys = append(t.keys, heading{name: "node"})
 	} else {
 		t.details = []heading{{name: "ended"}, {name: "seed"}}
@@ -83,13 +83,13 @@ func (r *Report) listOfRows(metrics []sim.Metric, hasUnits bool) *rowTable {
 	for _, p := range r.finishedPoints() {
 		for x := range r.rowsOf(*p, metrics) {
 			cells := []string{strconv.Itoa(x.run.Number + 1)}
-			if r.rowKind() == sim.PerNode {
+			if r.rowKind() == measure.PerNode {
 				cells = append(cells, page.Node(x.id))
 			}
 			for i, value := range x.values {
 				cells = append(cells, scales[i].statText(value))
 			}
-			if r.rowKind() == sim.PerRun {
+			if r.rowKind() == measure.PerRun {
 				cells = append(cells, string(x.run.End), strconv.FormatUint(x.run.Seed, 10))
 			}
 			t.lines = append(t.lines, tableLine{point: p, cells: cells})
@@ -99,7 +99,7 @@ func (r *Report) listOfRows(metrics []sim.Metric, hasUnits bool) *rowTable {
 }
 
 // distributionsOf returns the distribution of a metric at each of the points.
-func (r *Report) distributionsOf(m sim.Metric, points []*Summary) (all []distribution) {
+func (r *Report) distributionsOf(m measure.Metric, points []*Summary) (all []distribution) {
 	in := r.scaleOf(m)
 	for _, p := range points {
 		d := distribution{population: r.populationOf(*p, m), heading: r.rowHeading(m, in), of: p}

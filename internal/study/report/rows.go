@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 )
 
@@ -24,20 +24,20 @@ type row struct {
 }
 
 // rowKind returns what the rows stand for, or "" if the report has none.
-func (r *Report) rowKind() sim.Per {
+func (r *Report) rowKind() measure.Per {
 	if r.design.Scenario.ListsRuns() {
-		return sim.PerRun
+		return measure.PerRun
 	}
 	return r.design.Scenario.Per
 }
 
 // averagesRows reports whether the values of the rows are means over the runs.
 func (r *Report) averagesRows() bool {
-	return r.rowKind() == sim.PerTime || r.rowKind() == sim.PerMessage
+	return r.rowKind() == measure.PerTime || r.rowKind() == measure.PerMessage
 }
 
 // rowMetrics lists the metrics of the rows in CSV and JSON.
-func (r *Report) rowMetrics() []sim.Metric {
+func (r *Report) rowMetrics() []measure.Metric {
 	if r.design.Scenario.HasRows() {
 		return r.design.RowMetrics
 	}
@@ -45,9 +45,9 @@ func (r *Report) rowMetrics() []sim.Metric {
 }
 
 // unitInRows returns the unit of a metric in the rows, in which a total over time is a rate.
-func (r *Report) unitInRows(m sim.Metric) string {
+func (r *Report) unitInRows(m measure.Metric) string {
 	switch {
-	case r.rowKind() != sim.PerTime || !m.IsTotal():
+	case r.rowKind() != measure.PerTime || !m.IsTotal():
 		return r.unitOf(m.Unit)
 	case r.design.Scenario.IsSynchronous():
 		return m.Unit + "/round"
@@ -56,22 +56,22 @@ func (r *Report) unitInRows(m sim.Metric) string {
 }
 
 // rowsOf returns all rows of a point, with the values of these metrics.
-func (r *Report) rowsOf(p Summary, metrics []sim.Metric) iter.Seq[row] {
+func (r *Report) rowsOf(p Summary, metrics []measure.Metric) iter.Seq[row] {
 	switch kind := r.rowKind(); {
 	case len(p.Runs) == 0: // the experiment was interrupted before this point
 		return slices.Values([]row(nil))
-	case kind == sim.PerTime:
+	case kind == measure.PerTime:
 		return slices.Values(p.timeRows(metrics, p.rowTimes(p.step())))
-	case kind == sim.PerMessage:
+	case kind == measure.PerMessage:
 		return slices.Values(p.messageRows(metrics))
-	case kind == sim.PerNode:
+	case kind == measure.PerNode:
 		return p.nodeRows(metrics)
 	}
 	return p.runRows(metrics)
 }
 
 // timeRows returns a row for each of the ascending times.
-func (p Summary) timeRows(metrics []sim.Metric, times []float64) []row {
+func (p Summary) timeRows(metrics []measure.Metric, times []float64) []row {
 	rows := make([]row, len(times))
 	for _, m := range metrics {
 		for i, value := range p.overTime(m, times) {
@@ -83,7 +83,7 @@ func (p Summary) timeRows(metrics []sim.Metric, times []float64) []row {
 }
 
 // messageRows returns a row for each message after the warm-up.
-func (p Summary) messageRows(metrics []sim.Metric) []row {
+func (p Summary) messageRows(metrics []measure.Metric) []row {
 	rows := make([]row, p.Setup.Load.Count)
 	for _, m := range metrics {
 		for i, value := range p.perMessage(m) {
@@ -98,11 +98,11 @@ func (p Summary) messageRows(metrics []sim.Metric) []row {
 func (p Summary) measuredMessages() int { return max(p.Setup.Load.Count-p.Setup.Load.Warmup, 0) }
 
 // nodeRows returns a row for each node of each run that has a value of some requested metric.
-func (p Summary) nodeRows(metrics []sim.Metric) iter.Seq[row] {
+func (p Summary) nodeRows(metrics []measure.Metric) iter.Seq[row] {
 	return func(yield func(row) bool) {
 		for i := range p.Runs {
 			run := &p.Runs[i]
-			remaining := make([]sim.Column, len(metrics)) // the cells of the nodes that have no row yet
+			remaining := make([]measure.Column, len(metrics)) // the cells of the nodes that have no row yet
 			for k, m := range metrics {
 				remaining[k] = run.Rows[m.Name]
 			}
@@ -141,7 +141,7 @@ func (p Summary) nodesWithRows(run *experiment.Run) (ids []int) {
 }
 
 // runRows returns a row for each run.
-func (p Summary) runRows(metrics []sim.Metric) iter.Seq[row] {
+func (p Summary) runRows(metrics []measure.Metric) iter.Seq[row] {
 	return func(yield func(row) bool) {
 		for i := range p.Runs {
 			run := &p.Runs[i]
@@ -176,11 +176,11 @@ func (r *Report) rowFacts() []fact {
 	seed := fact{"seed", func(_ Summary, x row) string { return strconv.FormatUint(x.run.Seed, 10) }}
 
 	switch r.rowKind() {
-	case sim.PerTime:
+	case measure.PerTime:
 		return []fact{runs, planned, {"time", func(_ Summary, x row) string { return formatNumber(x.time) }}}
-	case sim.PerMessage:
+	case measure.PerMessage:
 		return []fact{runs, planned, id}
-	case sim.PerRun:
+	case measure.PerRun:
 		end := fact{"end", func(_ Summary, x row) string { return string(x.run.End) }}
 		return []fact{run, planned, seed, end, number("living", func(_ Summary, x row) int { return x.run.Live })}
 	}

@@ -12,8 +12,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/scenario"
@@ -44,7 +44,7 @@ func anyWords(t *rapid.T) []string {
 	metrics := slices.DeleteFunc([]string{
 		"coverage", "residue", "t", "t_95", "t_last", "t_100", "hop", "traffic", "messages", "rmr", "degree", "load",
 		"sent_bytes", "path_length", "estimate", "estimate_sd", "true_value", "view_accuracy", "gossipsub_mesh",
-	}, func(name string) bool { return !scenario.MetricNamed(name).HasRows(sim.Per(per)) })
+	}, func(name string) bool { return !scenario.MetricNamed(name).HasRows(measure.Per(per)) })
 
 	list := rapid.SliceOfNDistinct(rapid.SampledFrom(metrics), 1, 3, rapid.ID).Draw(t, "list")
 	for _, flag := range [][2]string{

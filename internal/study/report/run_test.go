@@ -14,6 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
+	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -21,12 +23,12 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-type makeRun = func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error)
+type makeRun = func(context.Context, *sim.Worker, runspec.Config) (experiment.Run, error)
 
 // fake returns a run without simulating it. Its time is its seed.
-func fake(_ context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func fake(_ context.Context, _ *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	return experiment.Run{Hash: fmt.Sprint(cfg.Seed),
-		Result: sim.Result{Seed: cfg.Seed, End: trace.Quiet, Time: float64(cfg.Seed),
+		Result: measure.Result{Seed: cfg.Seed, End: trace.Quiet, Time: float64(cfg.Seed),
 			Hops: []int{1, int(cfg.Seed % 5)}}}, nil
 }
 
@@ -62,7 +64,7 @@ func TestRunsAreTheSameForAnyWorkers(t *testing.T) {
 func TestProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := fakeDesign(t, 1, 2, 1, fake)
-		d.Make = func(_ context.Context, w *sim.Worker, _ sim.Config) (experiment.Run, error) {
+		d.Make = func(_ context.Context, w *sim.Worker, _ runspec.Config) (experiment.Run, error) {
 			w.SetProgress(0.25)
 			time.Sleep(600 * time.Millisecond)
 			return experiment.Run{}, nil
@@ -81,7 +83,7 @@ func TestInterruptedRunsAreLeftOut(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var made atomic.Int64
-	d := fakeDesign(t, 2, 10, 2, func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	d := fakeDesign(t, 2, 10, 2, func(ctx context.Context, _ *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 		if made.Add(1) > 5 {
 			cancel()
 			<-ctx.Done()
@@ -99,7 +101,7 @@ func TestInterruptedRunsAreLeftOut(t *testing.T) {
 
 func TestAFailureEndsTheOthers(t *testing.T) {
 	broken := errors.New("broken")
-	d := fakeDesign(t, 100, 100, 2, func(_ context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+	d := fakeDesign(t, 100, 100, 2, func(_ context.Context, _ *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 		if cfg.Seed == experiment.RunSeed(7, 3) {
 			return experiment.Run{}, broken
 		}

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
 
@@ -52,7 +52,7 @@ func TestStatOfLargeValues(t *testing.T) {
 }
 
 func TestCurveInRounds(t *testing.T) {
-	curves := [][]sim.Point{
+	curves := [][]measure.Point{
 		{{Time: 0, Value: 0.25}, {Time: 1, Value: 0.5}, {Time: 3, Value: 1}},
 		{{Time: 0, Value: 0.25}, {Time: 2, Value: 0.75}},
 	}
@@ -67,7 +67,7 @@ func TestCurveInRounds(t *testing.T) {
 }
 
 func TestCurveInTime(t *testing.T) {
-	times, got := meanCurve([][]sim.Point{
+	times, got := meanCurve([][]measure.Point{
 		{{Time: 0, Value: 0.1}, {Time: 0.5, Value: 1}},
 		{{Time: 0, Value: 0.1}, {Time: 2, Value: 1}},
 	}, false)
@@ -77,23 +77,23 @@ func TestCurveInTime(t *testing.T) {
 	assert.InDelta(t, 0.55, got[curveSteps/2].Mean, 1e-12)
 
 	// One late delivery must not hide the others.
-	times, got = meanCurve([][]sim.Point{
+	times, got = meanCurve([][]measure.Point{
 		{{Time: 0, Value: 0.25}, {Time: 0.01, Value: 0.5}, {Time: 0.02, Value: 0.75}, {Time: 100, Value: 1}},
 	}, false)
 	assert.Equal(t, []float64{0, 0.01, 0.02, 0.5}, times[:4])
 	assert.Equal(t, []float64{0.5, 0.75}, []float64{got[1].Mean, got[2].Mean})
 
-	some := []sim.Point{{Time: 0, Value: 0.5}, {Time: 2, Value: 1}}
-	_, want := meanCurve([][]sim.Point{some, some}, false)
-	_, got = meanCurve([][]sim.Point{some, nil, some}, false)
+	some := []measure.Point{{Time: 0, Value: 0.5}, {Time: 2, Value: 1}}
+	_, want := meanCurve([][]measure.Point{some, some}, false)
+	_, got = meanCurve([][]measure.Point{some, nil, some}, false)
 	assert.Equal(t, want, got, "one run has none")
 }
 
 func TestSummarize(t *testing.T) {
 	s := summarize(nil, []experiment.Run{
-		{Result: sim.Result{End: trace.Quiet, Hops: []int{1, 2}}},
-		{Result: sim.Result{End: trace.Quiet, Hops: []int{1, 3, 4}}},
-		{Result: sim.Result{End: trace.Expired, Hops: []int{1}}},
+		{Result: measure.Result{End: trace.Quiet, Hops: []int{1, 2}}},
+		{Result: measure.Result{End: trace.Quiet, Hops: []int{1, 3, 4}}},
+		{Result: measure.Result{End: trace.Expired, Hops: []int{1}}},
 	})
 	assert.Len(t, s.Runs, 3)
 	assert.Equal(t, map[trace.End]int{trace.Quiet: 2, trace.Expired: 1}, s.Ends)

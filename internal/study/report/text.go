@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/scenario"
 )
 
@@ -99,7 +99,7 @@ func (r *Report) metricTable() *text.Table {
 }
 
 // metricRow returns the row of a metric in metricTable.
-func (r *Report) metricRow(m sim.Metric) []string {
+func (r *Report) metricRow(m measure.Metric) []string {
 	p := r.Points[0]
 	if p.Metrics[m.Name] == nil {
 		return []string{m.Name, "-", "-", "-", "-", "-", r.scaledUnit(m)}
@@ -120,7 +120,7 @@ func (r *Report) metricRow(m sim.Metric) []string {
 }
 
 // meanTable returns the table of a sweep. It has a row for each point, and the means of the metrics with their marks.
-func (r *Report) meanTable(columns []sim.Metric, marked footnotes) *text.Table {
+func (r *Report) meanTable(columns []measure.Metric, marked footnotes) *text.Table {
 	marks := marked.marks()
 	scales := r.scalesOfColumns(columns)
 
@@ -141,7 +141,7 @@ func (r *Report) meanTable(columns []sim.Metric, marked footnotes) *text.Table {
 	return r.pointTable(columns, rows)
 }
 
-func (r *Report) scalesOfColumns(columns []sim.Metric) (scales []scale) {
+func (r *Report) scalesOfColumns(columns []measure.Metric) (scales []scale) {
 	for _, m := range columns {
 		scales = append(scales, r.scaleOf(m))
 	}
@@ -159,7 +159,7 @@ func (r *Report) keyCells(p Summary) []string {
 
 // pointTable adds the headings to the rows of some points. Each row has the keyCells, and then a cell for each metric.
 // The units are beside the names of the metrics, or below them if the table fits only in that way.
-func (r *Report) pointTable(columns []sim.Metric, rows [][]string) *text.Table {
+func (r *Report) pointTable(columns []measure.Metric, rows [][]string) *text.Table {
 	names := r.sweptHeads()
 	if r.Interrupted {
 		names = append(names, "RUNS")
@@ -189,7 +189,7 @@ func (r *Report) pointTable(columns []sim.Metric, rows [][]string) *text.Table {
 
 // headingUnit returns the unit in the heading of a column, such as "[s]". It returns "" if the name of the metric
 // implies the unit.
-func (r *Report) headingUnit(m sim.Metric) string {
+func (r *Report) headingUnit(m measure.Metric) string {
 	if name := r.scaleOf(m).name; name != "" {
 		return "[" + name + "]"
 	}
@@ -201,7 +201,7 @@ func (r *Report) headingUnit(m sim.Metric) string {
 }
 
 // fits reports whether the tables of a sweep fit a terminal with these columns.
-func (r *Report) fits(columns []sim.Metric) bool {
+func (r *Report) fits(columns []measure.Metric) bool {
 	marked, _ := r.splitFootnotes(r.notes(scenario.MetricNames(columns)))
 	if r.design.Baseline != nil && !r.differenceTable(columns).Fits() {
 		return false

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
-	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -38,7 +38,7 @@ func hasFixedLength(p Summary) bool {
 
 // isFinalAtLimit reports whether a metric is a result, although the time limit has ended the run.
 func isFinalAtLimit(p Summary, run experiment.Run, metric string) bool {
-	if sim.IsUsersMetric(metric) { // only the user knows whether it grows, so a time that the user has chosen is right
+	if measure.IsUsersMetric(metric) { // only the user knows whether it grows, so the time that the user chose is right
 		return p.Setup.Until > 0
 	}
 

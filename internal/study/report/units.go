@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // A scale says how a table shows the values of a metric: large values in a multiple of their unit, and estimates with
@@ -38,7 +38,7 @@ func scalesOf(unit string) []scale {
 }
 
 // scaleOf returns the scale for the means of a metric at the points.
-func (r *Report) scaleOf(m sim.Metric) scale {
+func (r *Report) scaleOf(m measure.Metric) scale {
 	var means []float64
 	for _, p := range r.Points {
 		if s := p.Metrics[m.Name]; s != nil {
@@ -50,7 +50,7 @@ func (r *Report) scaleOf(m sim.Metric) scale {
 
 // scaleFor returns the scale for some values of a metric. That is the largest scale that all values above 0 reach, or
 // that some value exceeds a hundredfold.
-func scaleFor(m sim.Metric, values []float64) scale {
+func scaleFor(m measure.Metric, values []float64) scale {
 	isCompared := m.Name == "estimate" || m.Name == "true_value"
 	isPrecise := isCompared || (m.Base() == "estimate" && m.Name != "estimate_sd")
 	if isPrecise {
@@ -170,9 +170,9 @@ func (r *Report) unitOf(unit string) string {
 
 // hasUsersUnit reports whether a user has declared the metric with a unit that is not a word of its name. The names of
 // built-in metrics imply their units, and "time" is not a unit to show.
-func hasUsersUnit(m sim.Metric) bool {
+func hasUsersUnit(m measure.Metric) bool {
 	isImplied := slices.Contains(strings.Split(m.Name, "_"), m.Unit)
-	return sim.IsUsersMetric(m.Base()) && m.Unit != "" && m.Unit != "time" && !isImplied
+	return measure.IsUsersMetric(m.Base()) && m.Unit != "" && m.Unit != "time" && !isImplied
 }
 
 // isRateUnit reports whether a unit is per second or per hour.
@@ -181,7 +181,7 @@ func isRateUnit(unit string) bool {
 }
 
 // scaledUnit returns the unit of the values of a metric in a table, such as "MB" or "million packets".
-func (r *Report) scaledUnit(m sim.Metric) string {
+func (r *Report) scaledUnit(m measure.Metric) string {
 	switch name := r.scaleOf(m).name; {
 	case name == "":
 		return r.unitOf(m.Unit)

@@ -11,6 +11,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
@@ -63,7 +64,7 @@ type point struct {
 
 // measure makes one run, or several runs with the same seed. It can add measured values to the metrics of the
 // simulator.
-type measure func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error)
+type measure func(context.Context, *sim.Worker, runspec.Config) (experiment.Run, error)
 
 // Tables returns all experiments.
 func Tables(o Options) []Table {

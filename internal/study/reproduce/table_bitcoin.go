@@ -3,6 +3,7 @@ package reproduce
 import (
 	"context"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/inv"
 	"gossip/internal/sim"
@@ -53,7 +54,7 @@ func bitcoin(quick bool) Table {
 
 // firstInvRun makes a run, and adds the delivery times counted from the first inv. They exclude the time for which
 // the origin waits for its first timer.
-func firstInvRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func firstInvRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	wait := -1.0 // the seconds from the publication to the first inv; negative until that inv is sent
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if wait < 0 && r.Kind == trace.Sent && r.Packet.Kind.Declared == inv.Inv {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/epidemic"
 	"gossip/internal/sim"
@@ -130,10 +131,10 @@ func (c bloomCase) pullFigures() (figures []figure) {
 // run makes a run in three phases. First, node 2 pulls the c.held messages. One round is enough for that, because its
 // first filters are empty, and so have no false positives. Then comes an idle round, in which both nodes have the same
 // messages. At the end of that round, node 1 publishes the c.missing messages, and node 2 pulls until it has them all.
-func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 	round := cfg.Protocol.RoundLength()
 	idleAt := 2 * round
-	missing := slices.Repeat([]sim.Message{{At: idleAt, Origin: 1}}, c.missing)
+	missing := slices.Repeat([]runspec.Message{{At: idleAt, Origin: 1}}, c.missing)
 	cfg.Messages = slices.Concat(cfg.Messages, missing)
 
 	var bytesWhileIdle, filterBits, deliveredByFirstPull int

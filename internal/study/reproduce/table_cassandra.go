@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/phi"
 	"gossip/internal/sim"
@@ -50,7 +51,7 @@ func cassandra(quick bool) Table {
 
 // heartbeatsRun makes a run with one crash. It adds two kinds of values: how long the crashed node is silent before
 // it is convicted (declared dead), and how long a change of a node's state takes to spread.
-func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	n := cfg.Graph.Len()
 	crashed := gossip.NodeID(cfg.Faults[0].Nodes[0])
 	changes := newChanges(n)

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -97,7 +98,7 @@ func singleTexts(runs int, data *Spambase) series {
 		args:   twoCompressingNodes + fmt.Sprint("--size ", len(helloWorld)),
 		runs:   runs,
 		points: []point{{name: "single texts", figures: figures}},
-		measure: func(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+		measure: func(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 			run, err := ratioRun(ctx, w, cfg)
 			if err != nil {
 				return run, err
@@ -115,7 +116,7 @@ func singleTexts(runs int, data *Spambase) series {
 }
 
 // ratioRun makes a run without compression and a run with it, and adds the ratio of their payload bytes.
-func ratioRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+func ratioRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 	cfg.Compress = false
 	if run.Result, err = w.Run(ctx, cfg); err != nil {
 		return run, err

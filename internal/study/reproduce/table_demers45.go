@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -83,7 +84,7 @@ func demers45(quick bool) Table {
 const alwaysOne = "one"
 
 // conversationRun makes a run, and measures how often a site contacts another one in a round.
-func conversationRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func conversationRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	var counted contactCount
 	cfg.Observer = &counted
 	r, err := w.Run(ctx, cfg)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/topology"
@@ -65,7 +66,7 @@ func floodSeries(n, runs int, eccentricities ...string) series {
 const floodedCopiesName = "links"
 
 // floodRun makes a run, and adds the values that theory gives for its graph.
-func floodRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func floodRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	originIndex := cfg.Messages[0].Origin - 1
 	return experiment.Run{Result: r, Measured: map[string]float64{

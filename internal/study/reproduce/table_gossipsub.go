@@ -3,6 +3,7 @@ package reproduce
 import (
 	"context"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -67,7 +68,7 @@ func gossipSub(quick bool) Table {
 }
 
 // copiesRun makes a run, and adds the number of arrivals per delivery.
-func copiesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func copiesRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	rmr, _ := r.Value("rmr") // the relative message redundancy: the arrivals per delivery, minus 1
 	return experiment.Run{Result: r, Measured: map[string]float64{"copies": rmr + 1}}, err

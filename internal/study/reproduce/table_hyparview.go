@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -51,7 +52,7 @@ func hyParView(quick bool) Table {
 }
 
 // hyParViewRun makes a run, and adds the fraction of the nodes that have 5 peers, and the RMR of each message.
-func hyParViewRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func hyParViewRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	count := newMessageCount(len(cfg.Messages))
 	degrees := make([]int, cfg.Graph.Len())
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -43,7 +44,7 @@ func (data *Spambase) learningSeries(quick bool, cycles int, targets ...string) 
 		args:   fmt.Sprint(learningArgs, cycles),
 		runs:   pick(quick, 3, 10),
 		inputs: " --data " + text.ShellWord(data.path),
-		measure: func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+		measure: func(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 			cfg.Data = data.set
 			run.Result, err = w.Run(ctx, cfg)
 			return run, err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/spread"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/plumtree"
@@ -92,7 +93,7 @@ func plumtreeMessageFigures(quick bool, number int) []figure {
 }
 
 // plumtreeRun makes a run, and measures each message by itself.
-func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func plumtreeRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	messages := len(cfg.Messages)
 	count := newMessageCount(messages)
 	cfg.Observer = count

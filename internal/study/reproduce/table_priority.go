@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -99,7 +100,7 @@ func (c twoClasses) series(runs, messages int) series {
 }
 
 // run makes a run, and adds the wait of each class: its delivery time minus the time of its own upload, in ms.
-func (c twoClasses) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func (c twoClasses) run(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	urgent, _ := r.Value("t_urgent")
 	ordinary, _ := r.Value("t_ordinary")

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -71,7 +72,7 @@ func staleSeries(lossPercent, runs int) []series {
 const digestRounds = "digest rounds"
 
 // digestRoundsRun makes a run, and adds the number of rounds until full coverage, without the round of the multicast.
-func digestRoundsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func digestRoundsRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	measured := make(map[string]float64)
 	if rounds, ok := r.Value("t_100"); ok {

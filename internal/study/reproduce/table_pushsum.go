@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -71,7 +72,7 @@ func roundsTo(bound float64) string { return fmt.Sprintf("rounds to %.0e", bound
 
 // pushSumRun repeats a run with different stopping conditions: at each error bound, at round 20 and at round 40. The
 // variance factor is measured between these two rounds, where neither the start values nor rounding errors matter.
-func pushSumRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func pushSumRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	measured := make(map[string]float64)
 	bounds := pushSumErrors()
 	for _, bound := range bounds {

@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/core/ring"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
@@ -108,7 +109,7 @@ func loadPoint(tokens int) point {
 }
 
 // drawTokenSeed derives the seed of the tokens from the seed of the run, so that each run has a different ring.
-func drawTokenSeed(cfg *sim.Config) (err error) {
+func drawTokenSeed(cfg *runspec.Config) (err error) {
 	params := param.ByName(cfg.Protocol.Settings())
 	params["phi_token_seed"] = fmt.Sprint(gossip.Scramble(cfg.Seed) % math.MaxInt32)
 	cfg.Protocol, err = catalog.NewProtocolOver("phi", cfg.Protocol.Info().Name, params)
@@ -116,7 +117,7 @@ func drawTokenSeed(cfg *sim.Config) (err error) {
 }
 
 // loadsRun makes a run, and adds the standard deviation and the maximum of the loads in the ring of node 1.
-func loadsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+func loadsRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 	if err := drawTokenSeed(&cfg); err != nil {
 		return run, err
 	}
@@ -187,15 +188,15 @@ func (c *ringChange) noteRing(id gossip.NodeID) ring.Ring {
 }
 
 // removalRun is changeRun for a removal.
-func removalRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func removalRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	evictor := 1 + int(cfg.Seed%ringNodes) // the ID of a random node
-	cfg.Evictions = []sim.Eviction{{At: ringChangeAt, Node: evictor, Member: int(lastNode)}}
+	cfg.Evictions = []runspec.Eviction{{At: ringChangeAt, Node: evictor, Member: int(lastNode)}}
 	return changeRun(ctx, w, cfg)
 }
 
 // changeRun makes a run in which lastNode joins or is removed. It adds how many keys move, and for how long the
 // nodes disagree.
-func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+func changeRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 	if err := drawTokenSeed(&cfg); err != nil {
 		return run, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/view"
@@ -127,7 +128,7 @@ func swimLoad(quick bool) series {
 }
 
 // probesRun makes a run, and adds the quantities that depend on the probes. A protocol period is one second.
-func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func probesRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	measured := make(map[string]float64)
 	undetected := make(map[gossip.NodeID]bool)            // the keys are all crashed nodes; true until the first probe
 	lastProbe := make(map[[2]gossip.NodeID]time.Duration) // the time of the last probe, by sender and receiver
@@ -236,7 +237,7 @@ func lifeguardReduction(quick bool) series {
 }
 
 // suspicionRun makes a run, and adds the shortest time from a suspicion to its timeout at the partitioned nodes.
-func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
+func suspicionRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
 	began := make(map[[2]gossip.NodeID]time.Duration) // the start of each suspicion, by observer and suspect
 	shortest := cfg.Until                             // no suspicion can be longer than the run
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
@@ -263,7 +264,7 @@ func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experimen
 
 // lifeguardRun makes a run without Lifeguard and a run with all its parts, and adds the ratio of their false
 // positives.
-func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+func lifeguardRun(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 	var falsePositives [2]float64 // how often a healthy member was declared dead, without and with Lifeguard
 	for i, enabled := range []string{"false", "true"} {
 		params := param.ByName(cfg.Protocol.Settings())

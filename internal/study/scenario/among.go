@@ -69,8 +69,8 @@ func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(hint)
 }
 
-// measuredNodes returns the nodes that --among selects, for sim.Config.Among. Nil means all nodes. affected lists the
-// nodes that the faults affect, ascending.
+// measuredNodes returns the nodes that --among selects, for runspec.Config.Among. Nil means all nodes. affected lists
+// the nodes that the faults affect, ascending.
 func (s *Setup) measuredNodes(affected []int, degrees fault.Degrees, seed uint64) ([]int, error) {
 	if s.among.words == "" {
 		return nil, nil

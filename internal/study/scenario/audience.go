@@ -6,14 +6,14 @@ import (
 	"slices"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // This file draws the subscribers of a run, and chooses the origins of the messages among the honest subscribers.
 
 // SetWorkload sets the messages, the subscribers and the faults of a run, from its graph and its seed.
-func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
+func (s *Setup) SetWorkload(cfg *runspec.Config) (err error) {
 	cfg.Topic = s.Load.Topic
 	cfg.CountChanged = s.Faults.Has(fault.Corrupt)
 	cfg.CountLiars = s.Faults.Has(fault.Lie)
@@ -49,7 +49,7 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 // redrawCrashedOrigins gives a message another origin if its origin is down at the time of the message. That happens if
 // a fault names the origin, or has too few other nodes to draw. A message keeps its origin if no honest subscriber is
 // live.
-func redrawCrashedOrigins(cfg *sim.Config) {
+func redrawCrashedOrigins(cfg *runspec.Config) {
 	draws := rand.New(rand.NewPCG(cfg.Seed, originRedraws))
 	pending := cfg.Faults
 	isDown := make(map[int]bool)
@@ -91,7 +91,7 @@ func markDown(isDown map[int]bool, c fault.Change) {
 
 // Workload returns the messages and the subscribers of a run with n nodes. If subscribers is nil, all nodes subscribe.
 func (s *Setup) Workload(n int, degrees fault.Degrees, seed uint64) (
-	messages []sim.Message, subscribers []int, err error) {
+	messages []runspec.Message, subscribers []int, err error) {
 	if s.Load.Count == 0 {
 		return nil, nil, nil
 	}

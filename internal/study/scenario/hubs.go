@@ -5,7 +5,7 @@ import (
 
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/runspec"
 	"gossip/topology"
 )
 
@@ -41,7 +41,7 @@ func (s *Setup) largestSafeHub(candidates []int, n int, degrees fault.Degrees, s
 	plan := s.Faults.WithDegrees(degrees)
 	for {
 		hub := degrees.Hubs(candidates, 1, seed)[0]
-		spared := origins([]sim.Message{{Origin: hub}}, s.Writes)
+		spared := origins([]runspec.Message{{Origin: hub}}, s.Writes)
 		attacked, _ := plan.Attacked(n, seed, spared...) // Workload has checked the plan
 
 		others := withoutAttacked(candidates, attacked)
@@ -69,7 +69,7 @@ func (w *Sweep) noteHubs(p Point) {
 		w.addNote(fault.ContactsNote)
 	}
 
-	writesOnFirstNode := slices.ContainsFunc(s.Writes, func(write sim.Write) bool { return write.Node == 1 })
+	writesOnFirstNode := slices.ContainsFunc(s.Writes, func(write runspec.Write) bool { return write.Node == 1 })
 	if writesOnFirstNode && s.Faults.HasHubs() {
 		w.addNote("an attack on hubs does not spare node 1, which takes a write; 'on NODE' in --write chooses another")
 	}

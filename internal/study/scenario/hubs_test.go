@@ -5,14 +5,14 @@ import (
 	"path/filepath"
 	"testing"
 
+	"gossip/internal/model/runspec"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"gossip/internal/sim"
 )
 
 // runOf returns the run with a seed of the first point of some arguments.
-func runOf(t *testing.T, seed uint64, args ...string) sim.Config {
+func runOf(t *testing.T, seed uint64, args ...string) runspec.Config {
 	t.Helper()
 	w, err := Parse(args...)
 	require.NoError(t, err)

@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/runspec"
 )
 
 // This file reads the training data of protocols that learn, and makes the notes about that data.
@@ -65,6 +65,6 @@ func (w *Sweep) noteLearning(p Point) {
 	hasLateFault := len(timeline) > 0 && timeline[len(timeline)-1].At >= s.Until
 	if hasLateFault && w.Scenario.Text("until") == "" {
 		w.addNote(fmt.Sprintf("a run ends after %d cycles, before the last fault begins or ends; "+
-			"--until makes it longer", sim.DefaultLearningCycles))
+			"--until makes it longer", runspec.DefaultLearningCycles))
 	}
 }

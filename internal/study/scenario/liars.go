@@ -6,8 +6,8 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 )
 
 // checkLieHasEffect refuses a lie that has no effect on a protocol and its membership.
@@ -70,7 +70,7 @@ func (w *Sweep) noteLiars(p Point) {
 	switch {
 	case p.Aggregates() && (s.Faults.HasEndlessLie() || hasCorruptMedian):
 		w.addNote(fmt.Sprintf("estimates may never settle, so runs end at most %d cycles after the last fault; "+
-			"--until sets their length", sim.LiarRounds))
+			"--until sets their length", runspec.LiarRounds))
 	case s.Faults.Has(fault.Lie) && s.Protocol.Membership().CanLie():
 		w.addNote("liars need many cycles to enter the views; set the length of the runs with --until")
 	}

@@ -9,8 +9,8 @@ import (
 
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // This file draws the messages of a run: their times, origins, texts and priorities.
@@ -60,17 +60,17 @@ func urgencies(l settings.Load, seed uint64) func() bool {
 }
 
 // drawMessages returns the messages of a run among n nodes.
-func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
+func drawMessages(l settings.Load, n int, seed uint64) []runspec.Message {
 	if l.Count == 0 {
 		return nil
 	}
 
 	draws := rand.New(rand.NewPCG(seed, originDraws))
-	messages := make([]sim.Message, l.Count)
+	messages := make([]runspec.Message, l.Count)
 	nextTime := arrivals(l, seed)
 	nextIsUrgent := urgencies(l, seed)
 	for i := range messages {
-		m := sim.Message{At: nextTime(), Origin: l.Node, Relays: uint8(l.Relays), IsUrgent: nextIsUrgent()}
+		m := runspec.Message{At: nextTime(), Origin: l.Node, Relays: uint8(l.Relays), IsUrgent: nextIsUrgent()}
 		if l.Round > 0 {
 			m.At -= m.At % l.Round // round down to the start of a round
 		}

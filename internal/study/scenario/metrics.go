@@ -8,12 +8,12 @@ import (
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // CanHave reports whether runs of the point can have a value of a metric.
-func (p Point) CanHave(m sim.Metric) bool {
+func (p Point) CanHave(m measure.Metric) bool {
 	if m.IsObserved() {
 		return len(p.Setup.Observers) > 0
 	}
@@ -22,7 +22,7 @@ func (p Point) CanHave(m sim.Metric) bool {
 
 // Expects reports whether runs of the point should have a value of a metric. For example, a run without a crash is not
 // expected to have a detection time.
-func (p Point) Expects(m sim.Metric) bool {
+func (p Point) Expects(m measure.Metric) bool {
 	return p.CanHave(m) && settings.Unmet(m.Wants(), "", &p.Setup.Network) == nil
 }
 
@@ -50,7 +50,7 @@ func (w *Sweep) CheckMetrics() error {
 }
 
 // checkMetric refuses a metric if no point meets its Needs. flag is the flag that has chosen the metric.
-func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
+func (w *Sweep) checkMetric(flag string, m measure.Metric) error {
 	points := w.networks()
 	unmet, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points)
 	if unmet == len(points) {
@@ -70,8 +70,8 @@ func (s *Scenario) setMetrics(list string) (_ string, err error) {
 }
 
 // parseMetrics reads names of metrics, separated by commas.
-func parseMetrics(text string) ([]sim.Metric, error) {
-	var chosen []sim.Metric
+func parseMetrics(text string) ([]measure.Metric, error) {
+	var chosen []measure.Metric
 	for name := range strings.SplitSeq(text, ",") {
 		m, err := lookupMetric(strings.TrimSpace(name))
 		if err != nil {
@@ -86,7 +86,7 @@ func parseMetrics(text string) ([]sim.Metric, error) {
 }
 
 // MetricNames returns the name of each metric.
-func MetricNames(metrics []sim.Metric) []string {
+func MetricNames(metrics []measure.Metric) []string {
 	var names []string
 	for _, m := range metrics {
 		names = append(names, m.Name)
@@ -94,35 +94,35 @@ func MetricNames(metrics []sim.Metric) []string {
 	return names
 }
 
-func lookupMetric(name string) (sim.Metric, error) {
-	if m, found := sim.LookupMetric(name); found {
+func lookupMetric(name string) (measure.Metric, error) {
+	if m, found := measure.LookupMetric(name); found {
 		return m, nil
 	}
 
 	// A name such as t_ is incomplete, perhaps because of an unset shell variable. It does not mean t.
-	names := MetricNames(sim.Metrics())
+	names := MetricNames(measure.Metrics())
 	isComplete := !strings.HasSuffix(name, "_")
 	for _, respelled := range []string{text.Respell(name, names), strings.ToLower(strings.ReplaceAll(name, "-", "_"))} {
-		if m, found := sim.LookupMetric(respelled); found && isComplete {
+		if m, found := measure.LookupMetric(respelled); found && isComplete {
 			return m, nil
 		}
 	}
 
 	hint := text.Suggest(name, names, "gossip help simulate-metrics lists the metrics")
-	if m, found := sim.LookupMetric(statisticEnding().ReplaceAllString(name, "")); found {
+	if m, found := measure.LookupMetric(statisticEnding().ReplaceAllString(name, "")); found {
 		hint = statisticHint(m)
 	}
 	if full := usersMetricsCalled(name); full != nil {
 		hint = "did you mean " + text.Or(full) + "?"
 	}
-	return sim.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
+	return measure.Metric{}, fmt.Errorf("unknown metric %q; %s", name, hint)
 }
 
 // usersMetricsCalled returns the full names of the metrics that a user has declared with this short name.
 func usersMetricsCalled(declared string) (full []string) {
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		_, owner, _ := strings.Cut(m.Owner(), " ") // "swarm" of "protocol swarm"
-		if sim.IsUsersMetric(m.Name) && m.Name == owner+"_"+declared {
+		if measure.IsUsersMetric(m.Name) && m.Name == owner+"_"+declared {
 			full = append(full, m.Name)
 		}
 	}
@@ -133,7 +133,7 @@ func usersMetricsCalled(declared string) (full []string) {
 var statisticEnding = lazyre.New(`_(min|max|sd|std|mean|avg|median|var|p?[\d.]+)$`)
 
 // statisticHint says which statistics a metric has.
-func statisticHint(m sim.Metric) string {
+func statisticHint(m measure.Metric) string {
 	if !m.IsNodeValue() {
 		return m.Name + " is not a value of nodes, so it has no statistics; --per run shows its distribution"
 	}
@@ -141,7 +141,7 @@ func statisticHint(m sim.Metric) string {
 }
 
 // MetricNamed returns a metric that is known to exist.
-func MetricNamed(name string) sim.Metric {
+func MetricNamed(name string) measure.Metric {
 	m, _ := lookupMetric(name)
 	return m
 }

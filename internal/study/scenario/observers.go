@@ -8,9 +8,9 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 )
 
 // This file decides which of a user's observers the runs measure, and with which parameters.
@@ -23,7 +23,7 @@ func (s *Scenario) checkObservable(what string) error {
 	case s.Text("among") != "":
 		return problem.Usagef("%s, which sees all nodes, so --among cannot apply", what).
 			WithHint("omit one of them; the observer can choose its nodes with a parameter")
-	case s.Per == sim.PerNode, s.Per == sim.PerMessage:
+	case s.Per == measure.PerNode, s.Per == measure.PerMessage:
 		return problem.Usagef("%s, which measures the whole network, so --per %s cannot apply", what, s.Per).
 			WithHint("omit one of them, or use --per time or --per run")
 	}
@@ -55,13 +55,13 @@ func (s *Scenario) setObservers(setup *Setup, values Combination) error {
 		if err != nil {
 			return problem.AsUsage(err)
 		}
-		setup.Observers = append(setup.Observers, sim.Observer{ObserverInfo: info, Values: parsed})
+		setup.Observers = append(setup.Observers, measure.Observer{ObserverInfo: info, Values: parsed})
 	}
 	return nil
 }
 
 // observerSettings lists the parameters of the observers.
-func (s *Scenario) observerSettings(values Combination, observers []sim.Observer) (all []Setting) {
+func (s *Scenario) observerSettings(values Combination, observers []measure.Observer) (all []Setting) {
 	for _, o := range observers {
 		for _, used := range o.Values.Settings() {
 			key := observerParamPrefix + used.Name
@@ -78,14 +78,14 @@ func (s *Scenario) observerSettings(values Combination, observers []sim.Observer
 
 // DefaultObserved returns the metrics of observers that the results show although no flag names them. Those of an
 // observer with a swept parameter come first.
-func (w *Sweep) DefaultObserved() []sim.Metric {
+func (w *Sweep) DefaultObserved() []measure.Metric {
 	s := w.Scenario
 	choosesColumns := s.Metrics != nil || (s.Per != "" && s.Metric != "" && !s.ShowsAll)
 	if choosesColumns || s.isInternal {
 		return nil
 	}
 
-	var ofSwept, ofOthers []sim.Metric
+	var ofSwept, ofOthers []measure.Metric
 	for _, o := range w.Points[0].Setup.Observers {
 		if w.sweptParamOf(o.ObserverInfo) != "" {
 			ofSwept = append(ofSwept, metricsOf(o.ObserverInfo)...)
@@ -96,7 +96,7 @@ func (w *Sweep) DefaultObserved() []sim.Metric {
 	return append(ofSwept, ofOthers...)
 }
 
-func metricsOf(o gossip.ObserverInfo) (metrics []sim.Metric) {
+func metricsOf(o gossip.ObserverInfo) (metrics []measure.Metric) {
 	for _, m := range o.Metrics {
 		metrics = append(metrics, MetricNamed(m.Name))
 	}
@@ -114,8 +114,8 @@ func (w *Sweep) sweptParamOf(o gossip.ObserverInfo) string {
 }
 
 // checkObserved refuses the metric of an observer if the scenario rules out observers.
-func (w *Sweep) checkObserved(metrics ...sim.Metric) error {
-	i := slices.IndexFunc(metrics, sim.Metric.IsObserved)
+func (w *Sweep) checkObserved(metrics ...measure.Metric) error {
+	i := slices.IndexFunc(metrics, measure.Metric.IsObserved)
 	if i < 0 {
 		return nil
 	}
@@ -124,9 +124,9 @@ func (w *Sweep) checkObserved(metrics ...sim.Metric) error {
 
 // checkObserverParams looks for given parameters of observers that have none of the requested metrics. It refuses a
 // sweep over such a parameter, whose points would all be equal, and adds a note for a single value.
-func (w *Sweep) checkObserverParams(requested []sim.Metric) error {
+func (w *Sweep) checkObserverParams(requested []measure.Metric) error {
 	for _, o := range catalog.Observers() {
-		if slices.ContainsFunc(requested, func(m sim.Metric) bool { return o.HasMetric(m.Name) }) {
+		if slices.ContainsFunc(requested, func(m measure.Metric) bool { return o.HasMetric(m.Name) }) {
 			continue
 		}
 

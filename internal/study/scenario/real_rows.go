@@ -6,8 +6,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // This file says which rows of --per real processes can give. Package realrun measures them.
@@ -24,7 +24,7 @@ var statusValues = []string{
 }
 
 // IsPolled reports whether a real run gets the curve of a metric by asking the nodes again and again.
-func IsPolled(m sim.Metric) bool {
+func IsPolled(m measure.Metric) bool {
 	isInStatus := slices.Contains(statusValues, m.Base()) || m.Owner() != ""
 	return isInStatus || m.IsOfGraph() || slices.Contains(countsOfPackets, m.Name)
 }
@@ -33,9 +33,9 @@ const simulateHint = "use gossip simulate, which takes the file with --scenario"
 
 func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }
 
-// minTick returns the value of sim.Request.MinTick for a request to the runs of a point.
-func (w *Sweep) minTick(p Point, q sim.Request) time.Duration {
-	isPolled := w.isReal() && slices.ContainsFunc(q.RowMetrics(sim.PerTime), IsPolled)
+// minTick returns the value of measure.Request.MinTick for a request to the runs of a point.
+func (w *Sweep) minTick(p Point, q measure.Request) time.Duration {
+	isPolled := w.isReal() && slices.ContainsFunc(q.RowMetrics(measure.PerTime), IsPolled)
 	if !isPolled || p.Learns() { // the results of learning have the test error of single cycles
 		return 0
 	}
@@ -46,9 +46,9 @@ func (w *Sweep) minTick(p Point, q sim.Request) time.Duration {
 }
 
 // checkRealRows refuses a metric for which real processes cannot give the rows of --per.
-func (w *Sweep) checkRealRows(metrics []sim.Metric) error {
+func (w *Sweep) checkRealRows(metrics []measure.Metric) error {
 	if len(metrics) == 0 && w.Scenario.HasRows() { // no default column is left, so say why the usual ones are missing
-		metrics = []sim.Metric{MetricNamed("coverage"), MetricNamed("messages")}
+		metrics = []measure.Metric{MetricNamed("coverage"), MetricNamed("messages")}
 	}
 
 	for _, m := range metrics {
@@ -62,7 +62,7 @@ func (w *Sweep) checkRealRows(metrics []sim.Metric) error {
 
 // whyNotReal returns the reason why real processes cannot give the rows of a metric at some point of the sweep. It
 // returns "" if they can, and for a simulation. Without rows it also returns "", because a note explains such a gap.
-func (w *Sweep) whyNotReal(m sim.Metric, per sim.Per) string {
+func (w *Sweep) whyNotReal(m measure.Metric, per measure.Per) string {
 	if !w.isReal() || per == "" {
 		return ""
 	}
@@ -79,22 +79,22 @@ func (w *Sweep) whyNotReal(m sim.Metric, per sim.Per) string {
 }
 
 // whyNotReal is Sweep.whyNotReal for one point.
-func (p Point) whyNotReal(m sim.Metric, per sim.Per) string {
+func (p Point) whyNotReal(m measure.Metric, per measure.Per) string {
 	isCount := slices.Contains(countsOfPackets, m.Base())
 	isCoverage := m.Name == "coverage" || m.Name == "residue"
 
 	switch {
 	case m.IsSimulatedOnly():
 		return "real nodes do not record it"
-	case per == sim.PerRun, m.Owner() != "":
+	case per == measure.PerRun, m.Owner() != "":
 		return ""
-	case per == sim.PerMessage && isCount:
+	case per == measure.PerMessage && isCount:
 		return "a real node counts the packets that it sends only for all messages together"
 	case isCount && p.hasChange(silencesNodes):
 		return "a real node that is down or paused cannot report its packets"
-	case per == sim.PerTime && isCoverage && p.hasChange(erasesDeliveries):
+	case per == measure.PerTime && isCoverage && p.hasChange(erasesDeliveries):
 		return "a real node that crashes or restarts during the run loses the times of its deliveries"
-	case per == sim.PerTime && !isCoverage && !IsPolled(m):
+	case per == measure.PerTime && !isCoverage && !IsPolled(m):
 		return "it is computed from real nodes only at the end of a run"
 	}
 	return ""

@@ -6,8 +6,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // This file turns --metrics, --metric, --per and --against into what the runs must measure.
@@ -15,15 +15,15 @@ import (
 // Against is what --against puts on the x axis. At most one field is set.
 type Against struct {
 	Setting string // the name of a swept axis
-	Metric  sim.Metric
+	Metric  measure.Metric
 }
 
 // HasRows reports whether --per asks for rows that each run must record: times, nodes or messages.
-func (s *Scenario) HasRows() bool { return s.Per != "" && s.Per != sim.PerRun }
+func (s *Scenario) HasRows() bool { return s.Per != "" && s.Per != measure.PerRun }
 
 // ListsRuns reports whether the results have a row for each run.
 func (s *Scenario) ListsRuns() bool {
-	return s.Per == sim.PerRun || (s.Per == "" && s.IsOn("every-run"))
+	return s.Per == measure.PerRun || (s.Per == "" && s.IsOn("every-run"))
 }
 
 // MetricIsColumn reports whether --metric chooses a column of the results, and not only what a plot shows.
@@ -50,7 +50,7 @@ func (w *Sweep) setRequests() (err error) {
 		return err
 	}
 	if s.ShowsAll && !s.HasRows() {
-		requested = appendNew(requested, sim.Metrics()...)
+		requested = appendNew(requested, measure.Metrics()...)
 	}
 	requested = appendNew(slices.Clip(requested), w.listingMetrics()...)
 	requested = appendNew(requested, w.DefaultObserved()...)
@@ -62,9 +62,9 @@ func (w *Sweep) setRequests() (err error) {
 }
 
 // RequestCurves makes the runs record some metrics over time for a plot. The results get no rows from that.
-func (w *Sweep) RequestCurves(metrics []sim.Metric) error {
+func (w *Sweep) RequestCurves(metrics []measure.Metric) error {
 	for _, m := range metrics {
-		if reason := w.whyNotReal(m, sim.PerTime); reason != "" {
+		if reason := w.whyNotReal(m, measure.PerTime); reason != "" {
 			return problem.Usagef("gossip run cannot plot %s over time, because %s", m.Name, reason).
 				WithHint(simulateHint)
 		}
@@ -72,16 +72,16 @@ func (w *Sweep) RequestCurves(metrics []sim.Metric) error {
 
 	for _, p := range w.Points {
 		requested := appendNew(slices.Clip(p.Setup.Request.Metrics), metrics...)
-		p.Setup.Request = w.requestOf(p, requested, sim.PerTime)
+		p.Setup.Request = w.requestOf(p, requested, measure.PerTime)
 	}
 	return nil
 }
 
 // requestOf returns the request for those of the metrics that the runs of a point can have.
-func (w *Sweep) requestOf(p Point, metrics []sim.Metric, per sim.Per) sim.Request {
-	possible := slices.DeleteFunc(slices.Clone(metrics), func(m sim.Metric) bool { return !p.CanHave(m) })
-	q := sim.Request{Metrics: possible, Per: per}
-	if slices.ContainsFunc(possible, sim.Metric.IsObserved) {
+func (w *Sweep) requestOf(p Point, metrics []measure.Metric, per measure.Per) measure.Request {
+	possible := slices.DeleteFunc(slices.Clone(metrics), func(m measure.Metric) bool { return !p.CanHave(m) })
+	q := measure.Request{Metrics: possible, Per: per}
+	if slices.ContainsFunc(possible, measure.Metric.IsObserved) {
 		q.Observers = p.Setup.Observers
 	}
 	q.MinTick = w.minTick(p, q)
@@ -117,13 +117,13 @@ func (w *Sweep) findAgainst() (Against, error) {
 	for _, axis := range w.Swept {
 		names = append(names, s.AsTyped(axis.Name))
 	}
-	names = append(names, MetricNames(sim.Metrics())...)
+	names = append(names, MetricNames(measure.Metrics())...)
 	return Against{}, problem.Usagef("--against: %q is neither a swept setting nor a metric", name).
 		WithHint(text.Suggest(name, names, "gossip help simulate-metrics lists the metrics"))
 }
 
 // namedMetrics returns the metrics that the flags name: those of --metrics, --metric and --against, in this order.
-func (w *Sweep) namedMetrics() []sim.Metric {
+func (w *Sweep) namedMetrics() []measure.Metric {
 	named := slices.Clone(w.Scenario.Metrics)
 	if m, err := lookupMetric(w.Scenario.Metric); err == nil { // otherwise CheckMetrics refuses the name
 		named = appendNew(named, m)
@@ -135,7 +135,7 @@ func (w *Sweep) namedMetrics() []sim.Metric {
 }
 
 // chooseRowMetrics returns the value of Sweep.RowMetrics. named is the result of namedMetrics.
-func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
+func (w *Sweep) chooseRowMetrics(named []measure.Metric) ([]measure.Metric, error) {
 	s := w.Scenario
 	if s.IsOn("every-run") {
 		return nil, problem.Usagef("--every-run and --per %s ask for different rows", s.Per).
@@ -145,7 +145,7 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 		return nil, problem.Usagef("--baseline compares whole runs, and not the rows of --per %s", s.Per).
 			WithHint("omit one of the two flags, or use --per run")
 	}
-	if s.Per == sim.PerMessage && !w.AnyPoint(Point.Publishes) {
+	if s.Per == measure.PerMessage && !w.AnyPoint(Point.Publishes) {
 		return nil, problem.Usagef("--per message: the runs have no messages").
 			WithHint("use --per time, node or run")
 	}
@@ -157,7 +157,7 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 
 	switch {
 	case s.ShowsAll:
-		return appendNew(w.withRows(sim.Metrics()), named...), nil
+		return appendNew(w.withRows(measure.Metrics()), named...), nil
 	case s.Metrics == nil && s.Metric == "":
 		return appendNew(w.withRows(w.defaultRowMetrics()), named...), nil
 	}
@@ -166,8 +166,8 @@ func (w *Sweep) chooseRowMetrics(named []sim.Metric) ([]sim.Metric, error) {
 
 // listingMetrics returns the metrics that the runs must add to RowMetrics, so that the rows include the nodes without a
 // value. Each node that counts has a value of these metrics.
-func (w *Sweep) listingMetrics() (metrics []sim.Metric) {
-	if w.Scenario.Per != sim.PerNode {
+func (w *Sweep) listingMetrics() (metrics []measure.Metric) {
+	if w.Scenario.Per != measure.PerNode {
 		return nil
 	}
 
@@ -183,8 +183,8 @@ func (w *Sweep) listingMetrics() (metrics []sim.Metric) {
 }
 
 // withRows returns those of the metrics that have rows in some runs of the sweep.
-func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
-	return slices.DeleteFunc(metrics, func(m sim.Metric) bool {
+func (w *Sweep) withRows(metrics []measure.Metric) []measure.Metric {
+	return slices.DeleteFunc(metrics, func(m measure.Metric) bool {
 		isExpected := w.AnyPoint(func(p Point) bool { return p.Expects(m) })
 		return !isExpected || !m.HasRows(w.Scenario.Per) || w.whyNotReal(m, w.Scenario.Per) != ""
 	})
@@ -192,7 +192,7 @@ func (w *Sweep) withRows(metrics []sim.Metric) []sim.Metric {
 
 // defaultRowMetrics returns the metrics of the rows if the user names none, most important first. The caller drops
 // those that do not apply.
-func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
+func (w *Sweep) defaultRowMetrics() (metrics []measure.Metric) {
 	hasOverlay := w.AnyPoint(func(p Point) bool {
 		return p.Setup.Protocol.HasOverlay() && !p.Setup.Protocol.Membership().FullView
 	})
@@ -200,7 +200,7 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 
 	var ofMembership, ofWork []string
 	switch w.Scenario.Per {
-	case sim.PerTime:
+	case measure.PerTime:
 		ofMembership = []string{"view_accuracy", "member_bandwidth"}
 		if hasOverlay {
 			ofMembership = []string{"in_degree_sd", "clustering", "view_accuracy"}
@@ -209,13 +209,13 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 		if !w.isReal() { // real nodes would have to be polled for it, which makes the steps too long for the coverage
 			ofWork = append(ofWork, "traffic")
 		}
-	case sim.PerNode:
+	case measure.PerNode:
 		ofMembership = []string{"view_accuracy"}
 		if hasOverlay {
 			ofMembership = []string{"in_degree", "view_accuracy"}
 		}
 		ofWork = []string{"test_error", "estimate", "t", "hop"}
-	case sim.PerMessage:
+	case measure.PerMessage:
 		ofWork = []string{"t_last", "t_avg", "coverage", "rmr"}
 	}
 
@@ -223,7 +223,7 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 	if isAboutMembership && w.AnyPoint(Point.HasMembership) && w.AnyPoint(Point.spreads) {
 		names = append(ofMembership, ofWork...)
 	}
-	if w.Scenario.Per == sim.PerNode {
+	if w.Scenario.Per == measure.PerNode {
 		names = append(names, "degree", "sent_bytes")
 	}
 
@@ -232,24 +232,24 @@ func (w *Sweep) defaultRowMetrics() (metrics []sim.Metric) {
 		metrics = appendNew(metrics, MetricNamed(name))
 	}
 	if len(w.withRows(slices.Clone(metrics))) == 0 { // the nodes have neither work nor a membership
-		return []sim.Metric{MetricNamed("messages")}
+		return []measure.Metric{MetricNamed("messages")}
 	}
 	return metrics
 }
 
 // noRowsError returns the error for a metric that has no meaning for the rows of --per.
-func (w *Sweep) noRowsError(m sim.Metric) error {
+func (w *Sweep) noRowsError(m measure.Metric) error {
 	per := w.Scenario.Per
-	reason := map[sim.Per]string{
-		sim.PerTime:    "describes a whole run, and has no value at a moment",
-		sim.PerNode:    "is not a value that each node has",
-		sim.PerMessage: "is not a value that each message has",
+	reason := map[measure.Per]string{
+		measure.PerTime:    "describes a whole run, and has no value at a moment",
+		measure.PerNode:    "is not a value that each node has",
+		measure.PerMessage: "is not a value that each message has",
 	}[per]
 
 	const maxListed = 12
 	hint := "gossip help simulate-metrics says which metrics have such rows"
-	switch possible := MetricNames(w.withRows(sim.Metrics())); {
-	case per != sim.PerTime && len(possible) <= maxListed, per == sim.PerMessage:
+	switch possible := MetricNames(w.withRows(measure.Metrics())); {
+	case per != measure.PerTime && len(possible) <= maxListed, per == measure.PerMessage:
 		hint = "these runs have " + text.And(possible)
 	case m.HasNeed(settings.Spreading) && m.Unit == "time":
 		hint = "use coverage, or --per message"

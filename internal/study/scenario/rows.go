@@ -10,8 +10,8 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -218,7 +218,7 @@ func (s *Scenario) runRows() []settings.Row {
 
 // outputRows returns the settings that choose what the results show.
 func (s *Scenario) outputRows() []settings.Row {
-	per := flags.Choice(&s.Per, sim.PerTime, sim.PerNode, sim.PerMessage, sim.PerRun)
+	per := flags.Choice(&s.Per, measure.PerTime, measure.PerNode, measure.PerMessage, measure.PerRun)
 	s.Per = "" // Choice has made the first word the default
 
 	return settings.InSection(settings.OutputSection, []settings.Row{

@@ -8,8 +8,8 @@ import (
 
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -21,12 +21,12 @@ type Scenario struct {
 	Seed     flags.Seed
 	Preset   PresetUse // Preset.Name is "" without --preset
 
-	Runs     int          // the number of runs per point; 0 leaves the choice to the experiment
-	Metrics  []sim.Metric // the metrics to show; nil means the default metrics
-	ShowsAll bool         // --metrics all was given; Metrics is nil then
-	Metric   string       // the metric in the figure of a sweep; "" means the default
-	Per      sim.Per      // what the rows of the results stand for; "" means the points of the sweep
-	Chart    string       // the kind of figure; "" means the default
+	Runs     int              // the number of runs per point; 0 leaves the choice to the experiment
+	Metrics  []measure.Metric // the metrics to show; nil means the default metrics
+	ShowsAll bool             // --metrics all was given; Metrics is nil then
+	Metric   string           // the metric in the figure of a sweep; "" means the default
+	Per      measure.Per      // what the rows of the results stand for; "" means the points of the sweep
+	Chart    string           // the kind of figure; "" means the default
 
 	InputNotes   []string          // notes on how names and input files were read, and what was left out
 	writtenPaths map[string]string // maps resolved paths to the paths as written; see asWritten

@@ -5,9 +5,10 @@ import (
 
 	"gossip/internal/core/dataset"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/netmodel"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -15,14 +16,14 @@ import (
 type Setup struct {
 	settings.Network
 	Topology topology.Spec // each run replaces the seed of the spec with its own
-	Writes   []sim.Write
+	Writes   []runspec.Write
 	Values   Values
-	Data     *dataset.Set // the data for a protocol that learns
-	Request  sim.Request  // what the runs measure on request
-	Graphs   *Graphs      // the cache of graphs that runs share; if nil, each run makes its own graph
+	Data     *dataset.Set    // the data for a protocol that learns
+	Request  measure.Request // what the runs measure on request
+	Graphs   *Graphs         // the cache of graphs that runs share; if nil, each run makes its own graph
 
 	// Observers are the user's observers, whether or not the Request needs them. It is empty if they cannot apply.
-	Observers []sim.Observer
+	Observers []measure.Observer
 
 	among     among
 	placement netmodel.Placement // assigns the nodes to the rows of the latency matrix
@@ -40,14 +41,14 @@ const (
 )
 
 // Config returns the run with this seed. Several goroutines may call it at once.
-func (s *Setup) Config(seed uint64) (sim.Config, error) {
+func (s *Setup) Config(seed uint64) (runspec.Config, error) {
 	graph, err := s.graph(seed)
 	if err != nil {
-		return sim.Config{}, err
+		return runspec.Config{}, err
 	}
 
 	n := graph.Len()
-	cfg := sim.Config{
+	cfg := runspec.Config{
 		Graph:    graph,
 		Protocol: s.Protocol,
 		Seed:     seed,
@@ -95,7 +96,7 @@ func (s *Setup) graph(seed uint64) (*topology.Graph, error) {
 }
 
 // origins returns the nodes that publish a message or take a write, ascending. Random faults spare them.
-func origins(messages []sim.Message, writes []sim.Write) (ids []int) {
+func origins(messages []runspec.Message, writes []runspec.Write) (ids []int) {
 	for _, m := range messages {
 		ids = append(ids, m.Origin)
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -34,8 +34,8 @@ func TestSetup(t *testing.T) {
 			"the graph of start-network --seed 7")
 	}
 	require.Len(t, cfg.Messages, 12)
-	assert.Equal(t, sim.Message{At: 0, Origin: 1, Text: "0001", Relays: 2}, cfg.Messages[0])
-	assert.Equal(t, sim.Message{At: 55, Origin: 2, Text: "0012", Relays: 2}, cfg.Messages[11])
+	assert.Equal(t, runspec.Message{At: 0, Origin: 1, Text: "0001", Relays: 2}, cfg.Messages[0])
+	assert.Equal(t, runspec.Message{At: 55, Origin: 2, Text: "0012", Relays: 2}, cfg.Messages[11])
 	require.NoError(t, cfg.Validate())
 
 	s.Load = settings.Load{Count: 1000, From: "random"}

@@ -8,8 +8,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
+	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 	"gossip/topology"
 )
 
@@ -27,7 +27,7 @@ type Sweep struct {
 	Inputs   []Input     // see HashInputs
 
 	// RowMetrics are the columns of the rows of --per, if Scenario.HasRows. The first one is the most important.
-	RowMetrics []sim.Metric
+	RowMetrics []measure.Metric
 
 	File topology.FileInfo // how the graph differs from the topology file
 

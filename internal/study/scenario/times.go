@@ -7,8 +7,8 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
-	"gossip/internal/sim"
 )
 
 // setRate sets the interval between messages, if a rate is given. It refuses messages that would outlast the run.
@@ -18,10 +18,10 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 	}
 
 	unit := time.Second // the rate counts messages per unit
-	until := time.Duration(sim.DefaultUntil)
+	until := time.Duration(runspec.DefaultUntil)
 	if s.IsSynchronous() {
 		unit = setup.Protocol.RoundLength()
-		until = sim.DefaultRounds * unit
+		until = runspec.DefaultRounds * unit
 		setup.Load.Round = unit
 	}
 	if setup.Until > 0 {
@@ -67,7 +67,7 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 	until := s.Text("until")
 	if until == "" {
 		if setup.Protocol.Info().Learns() {
-			setup.Until = sim.DefaultLearningCycles * setup.Protocol.RoundLength()
+			setup.Until = runspec.DefaultLearningCycles * setup.Protocol.RoundLength()
 		}
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/crdt"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/runspec"
 )
 
 // setWrites reads --write. A run with writes has messages only if --messages says so.
@@ -45,7 +45,7 @@ func commandLength(words []string) int {
 }
 
 // parseWrite reads the words of a command, and then "on NODE" and "at TIME".
-func parseWrite(words []string, clock fault.Clock) (w sim.Write, err error) {
+func parseWrite(words []string, clock fault.Clock) (w runspec.Write, err error) {
 	length := commandLength(words)
 	w.Node = 1
 	if w.Write, err = crdt.ParseWrite(words[:length]); err != nil {

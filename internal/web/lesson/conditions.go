@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
@@ -23,10 +23,10 @@ import (
 // written value. If the step shows a second run beside the first, the names for that run begin with form.RightPrefix.
 type measurements map[string]float64
 
-// measure makes the given number of runs for each side of the page; sides holds their settings. Its first result has
-// the measurements of the first run of each side, which the page shows. Its second result has the means over all runs.
-// The fractions for written values are not averaged, so they are the same in both results.
-func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
+// measureSides makes the given number of runs for each side of the page; sides holds their settings. Its first result
+// has the measurements of the first run of each side, which the page shows. Its second result has the means over all
+// runs. The fractions for written values are not averaged, so they are the same in both results.
+func measureSides(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {
 		prefix := ""
@@ -212,7 +212,7 @@ func (m measurements) valueOf(quantity string) (value float64, hasValue bool, _ 
 func checkMeasurementName(name string) error {
 	name = strings.TrimPrefix(name, form.RightPrefix)
 	isWrittenValue := strings.Contains(name, "=")
-	isMetric := slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name })
+	isMetric := slices.ContainsFunc(measure.Metrics(), func(m measure.Metric) bool { return m.Name == name })
 	if isWrittenValue || isMetric {
 		return nil
 	}
@@ -220,7 +220,7 @@ func checkMeasurementName(name string) error {
 }
 
 func unknownMetric(name string) error {
-	hint := text.Suggest(name, scenario.MetricNames(sim.Metrics()), "see gossip help simulate-metrics")
+	hint := text.Suggest(name, scenario.MetricNames(measure.Metrics()), "see gossip help simulate-metrics")
 	return problem.Usagef("unknown metric %q", name).WithHint(hint)
 }
 

@@ -171,7 +171,7 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	if !s.hasConditions() {
 		return nil
 	}
-	shown, _, err := measure(ctx, sides, 1) // one run for each side
+	shown, _, err := measureSides(ctx, sides, 1) // one run for each side
 	if err != nil {
 		return err
 	}

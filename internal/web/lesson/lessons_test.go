@@ -40,7 +40,7 @@ func TestLessonsTellTheTruth(t *testing.T) {
 				if len(step.Answers) == 0 {
 					runs = 1
 				}
-				shown, mean, err := measure(t.Context(), form.Sides(settings), runs)
+				shown, mean, err := measureSides(t.Context(), form.Sides(settings), runs)
 				require.NoError(t, err, step.Heading)
 				assert.NoError(t, step.checkConditions(shown), step.Heading)
 				assert.NoError(t, step.checkAnswerConditions(mean), "%s, in the mean", step.Heading)

@@ -9,7 +9,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
 )
@@ -21,7 +21,7 @@ const nodesPlaceholder = "{nodes}"
 type target struct {
 	Metric   string `json:"metric"`
 	Label    string `json:"label"`
-	Unit     string `json:"unit"` // see sim.Metric
+	Unit     string `json:"unit"` // see measure.Metric
 	IsLowest bool   `json:"is_lowest"`
 }
 
@@ -66,8 +66,8 @@ func parseGoal(goal string) (*target, error) {
 	}
 
 	name := words[1]
-	metrics := sim.Metrics()
-	i := slices.IndexFunc(metrics, func(m sim.Metric) bool { return m.Name == name })
+	metrics := measure.Metrics()
+	i := slices.IndexFunc(metrics, func(m measure.Metric) bool { return m.Name == name })
 	if i < 0 {
 		return nil, problem.Wrap(unknownMetric(name), "goal")
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/measure"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -15,7 +16,7 @@ import (
 // curve is a metric over time, as gossip simulate --per time measures it. Each value holds until the next time.
 type curve struct {
 	Name string `json:"name"`
-	Unit string `json:"unit"` // see sim.Metric
+	Unit string `json:"unit"` // see measure.Metric
 
 	// Chart is the name of the metric in whose chart the curve belongs. A value of nodes shares its chart with its
 	// statistics, such as its minimum.
@@ -29,26 +30,26 @@ type curve struct {
 // chartedMetrics returns the metrics that the page charts for the first run of a design: the spread of the estimates
 // and the true value of an aggregation, and the metrics that the flags name. If these name none, it takes the metrics
 // that a user's program has declared.
-func chartedMetrics(design *experiment.Design) (charted []sim.Metric) {
+func chartedMetrics(design *experiment.Design) (charted []measure.Metric) {
 	point := design.Points[0]
-	var wanted []sim.Metric
+	var wanted []measure.Metric
 	if point.Aggregates() {
 		for _, name := range []string{"estimate_min", "estimate_max", "true_value"} {
-			m, _ := sim.LookupMetric(name)
+			m, _ := measure.LookupMetric(name)
 			wanted = append(wanted, m)
 		}
 	}
 
 	named := namedMetrics(design)
 	wanted = append(wanted, named...)
-	for _, m := range sim.Metrics() {
+	for _, m := range measure.Metrics() {
 		if len(named) == 0 && isDeclaredForRun(m, design) {
 			wanted = append(wanted, m)
 		}
 	}
 
 	for _, m := range wanted {
-		if point.CanHave(m) && m.HasRows(sim.PerTime) && !slices.Contains(charted, m) {
+		if point.CanHave(m) && m.HasRows(measure.PerTime) && !slices.Contains(charted, m) {
 			charted = append(charted, m)
 		}
 	}
@@ -56,9 +57,9 @@ func chartedMetrics(design *experiment.Design) (charted []sim.Metric) {
 }
 
 // namedMetrics returns the metrics of --metrics and --metric.
-func namedMetrics(design *experiment.Design) []sim.Metric {
+func namedMetrics(design *experiment.Design) []measure.Metric {
 	named := slices.Clone(design.Scenario.Metrics)
-	if m, isKnown := sim.LookupMetric(design.Scenario.Metric); isKnown {
+	if m, isKnown := measure.LookupMetric(design.Scenario.Metric); isKnown {
 		named = append(named, m)
 	}
 	return named
@@ -66,17 +67,17 @@ func namedMetrics(design *experiment.Design) []sim.Metric {
 
 // isDeclaredForRun reports whether a user has declared a metric, in an observer, or in the protocol or the membership
 // of the first run.
-func isDeclaredForRun(m sim.Metric, design *experiment.Design) bool {
+func isDeclaredForRun(m measure.Metric, design *experiment.Design) bool {
 	protocol := design.Points[0].Setup.Protocol
 	isOfRun := m.IsObserved() || m.IsAmong(protocol.Info().Metrics) || m.IsAmong(protocol.Membership().Metrics)
-	return isOfRun && sim.IsUsersMetric(m.Name)
+	return isOfRun && measure.IsUsersMetric(m.Name)
 }
 
 // unchartedNote names the metrics of the flags that describe a whole run, or returns "" if there are none.
 func unchartedNote(design *experiment.Design) string {
 	var names []string
 	for _, m := range namedMetrics(design) {
-		if !m.HasRows(sim.PerTime) {
+		if !m.HasRows(measure.PerTime) {
 			names = append(names, m.Name)
 		}
 	}
@@ -88,7 +89,7 @@ func unchartedNote(design *experiment.Design) string {
 
 // seriesUntil repeats the first run of a design until a time, and returns its series. A recording that is cut needs
 // that, because its run was canceled and has no result.
-func seriesUntil(ctx context.Context, design *experiment.Design, end time.Duration) (sim.Series, error) {
+func seriesUntil(ctx context.Context, design *experiment.Design, end time.Duration) (measure.Series, error) {
 	cfg, err := design.Points[0].Setup.Config(design.Scenario.Seed.Value)
 	if err != nil {
 		return nil, err
@@ -100,7 +101,7 @@ func seriesUntil(ctx context.Context, design *experiment.Design, end time.Durati
 }
 
 // addCurves adds the curves of some metrics. It leaves out a metric that never has a value.
-func (r *Recording) addCurves(metrics []sim.Metric, series sim.Series) {
+func (r *Recording) addCurves(metrics []measure.Metric, series measure.Series) {
 	timeUnit, unitLength := "s", float64(time.Second.Microseconds()) // of the times of the series
 	if r.Round > 0 {
 		timeUnit, unitLength = "round", float64(r.Round)

@@ -6,7 +6,7 @@ import (
 	"net/url"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/web/form"
 )
 
@@ -14,7 +14,7 @@ import (
 type Outcome struct {
 	Metrics map[string]float64 `json:"metrics"` // the metrics that have a finite value, by name
 
-	// Times and Coverage are the curve sim.DelayCurve. They are empty if the run has no messages.
+	// Times and Coverage are the curve measure.DelayCurve. They are empty if the run has no messages.
 	Times    []float64 `json:"times"`
 	Coverage []float64 `json:"coverage"`
 }
@@ -43,14 +43,14 @@ func (r Recorder) Measure(ctx context.Context, side url.Values) (Outcome, error)
 		return outcome, ctx.Err()
 	}
 
-	for _, metric := range sim.Metrics() {
+	for _, metric := range measure.Metrics() {
 		value, ok := run.Value(metric.Name)
 		isFinite := !math.IsNaN(value) && !math.IsInf(value, 0)
 		if ok && isFinite {
 			outcome.Metrics[metric.Name] = value
 		}
 	}
-	for _, point := range run.Series[sim.DelayCurve] {
+	for _, point := range run.Series[measure.DelayCurve] {
 		outcome.Times = append(outcome.Times, point.Time)
 		outcome.Coverage = append(outcome.Coverage, point.Value)
 	}

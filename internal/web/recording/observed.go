@@ -2,7 +2,7 @@ package recording
 
 import (
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // observedMetric is a metric of a user's observer at the end of a simulation.
@@ -10,12 +10,12 @@ type observedMetric struct {
 	Name  string   `json:"name"`
 	Label string   `json:"label"`
 	Doc   string   `json:"doc"`
-	Unit  string   `json:"unit"`  // see sim.Metric
+	Unit  string   `json:"unit"`  // see measure.Metric
 	Value *float64 `json:"value"` // nil if there is none, as in a run that was cut
 }
 
 // observedMetrics returns the metrics of observers that a run was asked for.
-func observedMetrics(q sim.Request, result *sim.Result) (all []observedMetric) {
+func observedMetrics(q measure.Request, result *measure.Result) (all []observedMetric) {
 	for _, m := range q.Metrics {
 		if !m.IsObserved() {
 			continue

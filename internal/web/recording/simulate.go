@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -95,7 +96,7 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 
 // recordTrace makes the first run of a design, and converts its trace to a recording while the run is in progress. The
 // result is empty if the recording is cut.
-func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, result sim.Result, _ error) {
+func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, result measure.Result, _ error) {
 	inspectors := newInspectors(design.Points[0].Setup)
 	var functions []experiment.Inspector
 	for _, each := range inspectors {

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/incident"
 )
 
@@ -158,7 +158,7 @@ func (a Advice) who(ids []int) string {
 		return text.Excerpt(text.Nodes(ids), maxLength)
 	}
 
-	counts := sim.Counts{}
+	counts := measure.Counts{}
 	for _, id := range ids {
 		counts[id] = 1
 	}

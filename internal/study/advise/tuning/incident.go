@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 )
 
 // rejoinInterval is the remedy for a pool that stays split. It is the value of Serf.
@@ -139,13 +139,13 @@ func (a *Advice) findProtectable(ctx context.Context, r replayer, remedies []Set
 // selection writes ascending IDs as --among takes them.
 func selection(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }
 
-func deadForPool(d sim.Deaths) sim.Counts { return d.Pool }
-func believers(d sim.Deaths) sim.Counts   { return d.Believers }
+func deadForPool(d measure.Deaths) measure.Counts { return d.Pool }
+func believers(d measure.Deaths) measure.Counts   { return d.Believers }
 
 // culprits returns the nodes that stand out in some counts of the runs, ascending: those that most runs count. If the
 // deaths are too rare for that, it returns the nodes that several runs count, unless the faults draw their nodes.
-func (r *replayer) culprits(o Outcome, countsOf func(sim.Deaths) sim.Counts) []int {
-	runsWith := sim.Counts{}
+func (r *replayer) culprits(o Outcome, countsOf func(measure.Deaths) measure.Counts) []int {
+	runsWith := measure.Counts{}
 	for _, run := range o.runs {
 		for id := range countsOf(run.Deaths) {
 			runsWith[id]++

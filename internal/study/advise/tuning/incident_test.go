@@ -13,7 +13,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/incident"
 	"gossip/internal/study/scenario"
@@ -94,7 +94,7 @@ func TestStalledNodesAreNotBlamedOnTheirConnection(t *testing.T) {
 
 func TestBriefDeathsAreReportedAndBlameNobody(t *testing.T) {
 	t.Parallel()
-	run := experiment.Run{Result: sim.Result{Deaths: sim.Deaths{Brief: sim.Counts{3: 1}}}}
+	run := experiment.Run{Result: measure.Result{Deaths: measure.Deaths{Brief: measure.Counts{3: 1}}}}
 	outcome := Outcome{runs: slices.Repeat([]experiment.Run{run}, 20)}
 	outcome.summary = incident.Summarize(outcome.runs, incident.Context{})
 	result := Result{Incident: &IncidentCheck{Simulation: Simulation{Runs: 20}, Outcome: outcome}}
@@ -120,8 +120,10 @@ func TestTheLongestStallAndOutageHaveOneCriterion(t *testing.T) {
 func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
 	t.Parallel()
 	var outcome Outcome
-	for _, counts := range []sim.Counts{{1: 1, 9: 3}, {1: 1}, {2: 1}, {2: 1}, {}, {}} {
-		outcome.runs = append(outcome.runs, experiment.Run{Result: sim.Result{Deaths: sim.Deaths{Believers: counts}}})
+	for _, counts := range []measure.Counts{{1: 1, 9: 3}, {1: 1}, {2: 1}, {2: 1}, {}, {}} {
+		outcome.runs = append(outcome.runs, experiment.Run{
+			Result: measure.Result{Deaths: measure.Deaths{Believers: counts}},
+		})
 	}
 
 	r := replayer{net: &network{nodes: 10}}

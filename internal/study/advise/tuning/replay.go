@@ -10,7 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/runspec"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/incident"
 	"gossip/internal/study/scenario"
@@ -127,7 +127,7 @@ func (n *network) newReplayer(ctx context.Context, whole *scenario.Sweep, o Opti
 }
 
 // addFaults extends length, silences and faultsEnd to the faults of a run. It fails if a fault begins too late.
-func (r *replayer) addFaults(cfg sim.Config) error {
+func (r *replayer) addFaults(cfg runspec.Config) error {
 	const endless = -1 // the Until of a span without an end
 	var lastEnd time.Duration
 	hasBegun := make(map[int]bool) // the key is the number of a fault

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -94,9 +95,9 @@ func (c checker) runMore(ctx context.Context, what string, s Simulation, earlier
 
 // failAfterPoolDeaths returns a function for Design.Make that ends each run at its first pool death, and fails with
 // errPoolDeath once that has happened in the given number of runs.
-func failAfterPoolDeaths(fatalRuns int) func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error) {
+func failAfterPoolDeaths(fatalRuns int) func(context.Context, *sim.Worker, runspec.Config) (experiment.Run, error) {
 	var count atomic.Int64
-	return func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
+	return func(ctx context.Context, w *sim.Worker, cfg runspec.Config) (run experiment.Run, err error) {
 		cfg.EndsAtPoolDeath = true
 		run.Result, err = w.Run(ctx, cfg)
 		if err != nil || len(run.Deaths.Pool) == 0 {

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/agentlog"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -43,7 +44,7 @@ func Run(ctx context.Context, words ...string) (*Logs, error) {
 }
 
 // newLogs returns the logs of a run, still without events.
-func newLogs(preset string, cfg sim.Config) (*Logs, error) {
+func newLogs(preset string, cfg runspec.Config) (*Logs, error) {
 	if cfg.Until == 0 {
 		return nil, errors.New("the logs need an end; add --until")
 	}
@@ -83,7 +84,7 @@ type agent struct {
 	markedBy agentlog.ID          // the last member at which a suspicion of the node has timed out
 }
 
-func newRecorder(logs *Logs, cfg sim.Config) *recorder {
+func newRecorder(logs *Logs, cfg runspec.Config) *recorder {
 	r := &recorder{logs: logs, faults: cfg.Faults}
 	for range cfg.Graph.Len() {
 		r.agents = append(r.agents, agent{gone: map[agentlog.ID]bool{}, markedBy: agentlog.Nobody})
@@ -91,7 +92,7 @@ func newRecorder(logs *Logs, cfg sim.Config) *recorder {
 	return r
 }
 
-// record is a sim.Config.MemberLog.
+// record is a runspec.Config.MemberLog.
 func (r *recorder) record(at time.Duration, node gossip.NodeID, a gossip.Action) {
 	r.applyFaults(at)
 

@@ -1,6 +1,6 @@
 // @ts-check
 // The history of failure detection in a recording: who was suspected and declared dead, when, and after which
-// probes. The metrics follow sim.Detection, and a browser test compares the two.
+// probes. The metrics follow detection.Meter, and a browser test compares the two.
 import { ascending, countUntil } from '../base/search.js';
 import { findProbing, indirectAnswers } from './probing.js';
 

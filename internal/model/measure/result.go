@@ -1,0 +1,121 @@
+package measure
+
+import (
+	"maps"
+	"math"
+	"slices"
+
+	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
+)
+
+// Result is the result of one run. Times are in rounds in the synchronous model, otherwise in seconds.
+type Result struct {
+	Seed uint64
+	End  trace.End
+	Time float64 // when the run ended
+	Live int     // live nodes at the end
+	Hops []int   // Hops[h] is the number of deliveries at hop h, over all messages
+
+	Repairs int // the number of deliveries that a reconciliation has made, over all messages
+
+	Series Series // the curves that the request asks for; a run that learns always has the curve of test_error
+	Rows   Rows   // the values of single nodes or messages, if the request asks for them
+
+	Flaps []Flap // ascending by node; only for a membership with a full view
+
+	// Deaths has the false deaths of the whole run, and StillDead those that last at its end. Both need a full view.
+	Deaths, StillDead Deaths
+	// Periods is sorted by member and time. It is nil unless Request.Listings asks for it.
+	Periods []Period
+
+	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
+	IdleFaults map[int]fault.Idleness
+
+	// The metrics that the simulator defines are stored at their positions in the variable metrics.
+	values   [len(metrics)]float64
+	measured [len(metrics)]bool // whether the run has the metric
+
+	others map[string]float64 // the metrics of the protocol and the membership, and the statistics of nodes' values
+}
+
+// Value returns the value of a metric, and whether the run has it. For example, a run without full coverage has no
+// t_100.
+func (r *Result) Value(name string) (float64, bool) {
+	if i, isOwn := positions[name]; isOwn && !IsUsersMetric(name) {
+		return r.values[i], r.measured[i]
+	}
+	value, measured := r.others[name]
+	return value, measured
+}
+
+// ValueOrNaN returns the value of a metric, or NaN if the run lacks it.
+func (r *Result) ValueOrNaN(name string) float64 {
+	if value, measured := r.Value(name); measured {
+		return value
+	}
+	return math.NaN()
+}
+
+// Values iterates over the metrics that the run has.
+func (r *Result) Values(yield func(Metric, float64) bool) {
+	for i, m := range metrics {
+		if r.measured[i] && !IsUsersMetric(m.Name) && !yield(m, r.values[i]) {
+			return
+		}
+	}
+
+	if r.others == nil {
+		return
+	}
+	for _, m := range pluginMetrics() {
+		if value, measured := r.others[m.Name]; measured && !yield(m, value) {
+			return
+		}
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(r.others)) {
+		m, found := statisticMetric(name)
+		isStatistic := found && !isListedMetric(name)
+		if isStatistic && !yield(m, r.others[name]) {
+			return
+		}
+	}
+}
+
+// Set sets a metric. It ignores infinite values and NaN, which JSON cannot express.
+func (r *Result) Set(name string, value float64) {
+	if math.IsNaN(value) || math.IsInf(value, 0) {
+		return
+	}
+
+	if i, isOwn := positions[name]; isOwn {
+		r.values[i] = value
+		r.measured[i] = true
+		return
+	}
+
+	if _, found := LookupMetric(name); !found {
+		panic("measure: there is no metric " + name)
+	}
+	r.SetOther(name, value)
+}
+
+// SetOther sets a metric that the simulator does not list. Unlike Set, it accepts any name, because the metrics of a
+// user's protocol may be missing from pluginMetrics.
+func (r *Result) SetOther(name string, value float64) {
+	if r.others == nil {
+		r.others = make(map[string]float64)
+	}
+	r.others[name] = value
+}
+
+// CopyMetrics sets some metrics to the values that they have in another result.
+func (r *Result) CopyMetrics(wanted []Metric, from *Result) {
+	for _, m := range wanted {
+		r.Set(m.Name, from.ValueOrNaN(m.Name))
+	}
+}
+
+// Others returns the values of all metrics that are not built in, by name. The caller must not change the map.
+func (r *Result) Others() map[string]float64 { return r.others }
