@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/measure"
 )
@@ -26,12 +24,7 @@ type messageDetails struct {
 
 // newDetails returns nil if the request needs no details.
 func newDetails(q measure.Request, nodes, messages int) *details {
-	needsCounts := func(m measure.Metric) bool {
-		isOfSingleNodes := q.Per == measure.PerNode || m.Base() != m.Name
-		isCountOfCopies := m.Base() == "traffic" || m.Base() == "duplicates"
-		return m.Base() == "sent_bytes" || (isCountOfCopies && isOfSingleNodes)
-	}
-	if q.Per != measure.PerMessage && !slices.ContainsFunc(q.Metrics, needsCounts) {
+	if !q.NeedsDetails() {
 		return nil
 	}
 

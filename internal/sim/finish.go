@@ -31,9 +31,9 @@ func partOf(m measure.Metric) part {
 	switch {
 	case m.IsRate():
 		return (*simulation).setCounts
-	case m.IsOfPlugin():
+	case m.Family == measure.Declared:
 		return (*simulation).setMeasurements
-	case m.IsOfGraph():
+	case m.Family == measure.Graph:
 		return (*simulation).sampleGraphMetrics
 	case m.HasNeed(settings.Aggregation):
 		return (*simulation).setEstimateMetrics
@@ -43,10 +43,14 @@ func partOf(m measure.Metric) part {
 		return (*simulation).setMemberMetrics
 	case m.HasNeed(settings.Writes):
 		return (*simulation).setStateMetrics
-	case m.Name == "coverage" || m.Name == "residue":
+	case m.Family == measure.Coverage && !m.IsStatistic():
 		return (*simulation).setCoverage
+	case m.HasNeed(settings.Spreading):
+		return (*simulation).setSpreadMetrics
+	case m.Family == measure.Effort:
+		return (*simulation).setLoadMetrics
 	}
-	return (*simulation).setSpreadMetrics
+	return (*simulation).setCounts
 }
 
 // setMetrics fills in the result at the end of the run.

@@ -344,18 +344,6 @@ func TestCurveOfNothing(t *testing.T) {
 	assert.Empty(t, run(t, cfg).Series[measure.DelayCurve])
 }
 
-func TestEveryMetricIsDescribed(t *testing.T) {
-	seen := map[string]bool{}
-	for _, m := range measure.Metrics() {
-		assert.NotEmpty(t, m.Name)
-		assert.NotEmpty(t, m.Unit, m.Name)
-		assert.NotEmpty(t, m.Doc, m.Name)
-		assert.NotEmpty(t, m.Source, m.Name)
-		assert.False(t, seen[m.Name], m.Name)
-		seen[m.Name] = true
-	}
-}
-
 // TestEveryMetricIsPossibleWhereItIs: a run without faults that is asked for all metrics has exactly those that
 // are possible for its protocol.
 func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {

@@ -4,16 +4,17 @@ import (
 	"time"
 
 	"gossip/internal/model/measure"
+	"gossip/internal/model/settings"
 )
 
 // liveSenders returns the number of live nodes by which a rate is divided. It is 1 if the rate is not per node.
 func (s *simulation) liveSenders(m measure.Metric) int {
 	switch {
-	case m.Name == "traffic":
+	case m.OverTime == measure.Total:
+		return 1
+	case m.HasNeed(settings.Spreading):
 		_, live := s.measuredAudience()
 		return live
-	case m.IsBuiltInAmong(measure.TotalsOfTraffic):
-		return 1
 	}
 	return s.liveAmong()
 }

@@ -2,75 +2,14 @@ package cli
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/measure"
-	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 )
-
-// metricGroup holds the metrics that the same kinds of run report.
-type metricGroup struct {
-	title   string
-	prefix  string // a prefix of the metrics' definitions that the title makes redundant
-	metrics []measure.Metric
-}
-
-// metricGroups returns the metrics of the simulator, each in one group. It omits those of observers.
-func metricGroups() []metricGroup {
-	const (
-		spreading = iota
-		aggregation
-		learning
-		anyProtocol
-		graph
-		membership
-		writes
-		ownedByPlugin
-	)
-	groups := []metricGroup{
-		spreading:     {title: "Protocols that spread messages"},
-		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
-		learning:      {title: "Protocols that train a model", prefix: "learning: "},
-		anyProtocol:   {title: "All protocols"},
-		graph:         {title: "The graph of the live nodes and their peers, at the end of any run", prefix: "graph: "},
-		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
-		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
-		ownedByPlugin: {title: "Single protocols and memberships"},
-	}
-
-	for _, m := range measure.Metrics() {
-		var group *metricGroup
-		switch {
-		case m.IsObserved():
-			continue
-		case m.Owner() != "":
-			group = &groups[ownedByPlugin]
-		case m.IsOfGraph() && !m.HasNeed(settings.Membership):
-			group = &groups[graph]
-		case m.HasNeed(settings.Membership):
-			group = &groups[membership]
-		case m.HasNeed(settings.Learning):
-			group = &groups[learning]
-		case m.HasNeed(settings.Writes):
-			group = &groups[writes]
-		case m.HasNeed(settings.Aggregation):
-			group = &groups[aggregation]
-		case m.HasNeed(settings.Spreading):
-			group = &groups[spreading]
-		default:
-			group = &groups[anyProtocol]
-		}
-
-		m.Doc = strings.TrimPrefix(m.Doc, group.prefix)
-		group.metrics = append(group.metrics, m)
-	}
-	return slices.DeleteFunc(groups, func(g metricGroup) bool { return g.metrics == nil })
-}
 
 func newMetricsTopic(c *cli) *cobra.Command {
 	introduction := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds " +
@@ -85,18 +24,21 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
+	metrics := measure.Metrics()
 	parts := []string{introduction}
 	for _, observer := range catalog.Observers() {
 		parts = append(parts, observerHelp(observer))
 	}
-	for _, group := range metricGroups() {
-		parts = append(parts, "\n"+group.title+":\n\n")
-		for _, m := range group.metrics {
-			parts = append(parts, metricEntry(m))
+	for _, group := range measure.Groups() {
+		parts = append(parts, "\n"+group.Title+":\n\n")
+		for _, m := range metrics {
+			if m.Group() == group {
+				parts = append(parts, metricEntry(m))
+			}
 		}
 	}
 	help := strings.Join(parts, "")
-	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, measure.Metrics())
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, metrics)
 }
 
 // observerHelp lists the metrics and the parameters of an observer.
@@ -117,7 +59,7 @@ func observerHelp(observer gossip.ObserverInfo) string {
 }
 
 func metricEntry(m measure.Metric) string {
-	definition := m.Doc
+	definition := m.Definition
 	if m.Unit != "" {
 		definition += " [" + m.Unit + "]"
 	}

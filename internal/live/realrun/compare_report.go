@@ -18,6 +18,7 @@ import (
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
 )
 
 // Compared is what compare prints with -o json.
@@ -101,11 +102,8 @@ func newCompared(c *Comparison, real measure.Result, simulated, irregular map[st
 	}
 
 	for metric, value := range real.Values {
-		if metric.Name == "node_hours" {
-			continue // it says how long each side was watched, and nothing about the protocol
-		}
-		if metric.Name == "estimate" || metric.Name == "true_value" {
-			continue // relative_error compares them; the last digits of an estimate would only yield false verdicts
+		if metric.Comparison == measure.NotCompared {
+			continue
 		}
 
 		m := comparedMetric{
@@ -115,7 +113,7 @@ func newCompared(c *Comparison, real measure.Result, simulated, irregular map[st
 			Verdict: outside, // unless one of the comparisons below changes it
 		}
 		m.compareWithRange(simulated[metric.Name])
-		if c.canBeDeterministic(metric.Name) {
+		if c.canBeDeterministic(metric) {
 			m.compareExactly(slices.Concat(simulated[metric.Name], irregular[metric.Name]))
 		}
 		r.Metrics = append(r.Metrics, m)
@@ -160,9 +158,9 @@ func areAllEqual(values []float64) bool {
 
 // canBeDeterministic reports whether a metric may count as deterministic. For some metrics, real processes can differ
 // even though all simulated runs have the same value.
-func (c *Comparison) canBeDeterministic(metric string) bool {
+func (c *Comparison) canBeDeterministic(metric measure.Metric) bool {
 	switch {
-	case c.Node.Compress && strings.HasSuffix(metric, "_bytes"):
+	case c.Node.Compress && metric.Unit == "bytes":
 		return false // the size of a frame depends on the digits of the times in it
 	case c.Protocol.Info().Learns():
 		return false // real nodes are asked at an arbitrary moment of a cycle
@@ -174,15 +172,12 @@ func (c *Comparison) canBeDeterministic(metric string) bool {
 }
 
 // isGuaranteed reports whether a metric has the same value whatever the random choices are.
-func (c *Comparison) isGuaranteed(metric string) bool {
-	switch metric {
-	case "accepted", "components":
-		return true
-	case "coverage", "residue":
+func (c *Comparison) isGuaranteed(metric measure.Metric) bool {
+	if metric.Family == measure.Coverage {
 		isLossless := !c.Links.LosesPackets() && len(c.byzantine) == 0
 		return guaranteesCoverage(c.Protocol, isLossless)
 	}
-	return false
+	return metric.Comparison == measure.Guaranteed
 }
 
 // Disagreement returns an error if a deterministic metric differs, or if the real nodes did not converge.
@@ -316,5 +311,5 @@ func detectionFirst(metrics []comparedMetric) []comparedMetric {
 }
 
 func isDetectionMetric(metric string) bool {
-	return strings.HasPrefix(metric, "detect_") || strings.HasPrefix(metric, "false_")
+	return scenario.MetricNamed(metric).IsIn(measure.DetectionTimes, measure.Suspicions, measure.FalseDeaths)
 }

@@ -3,14 +3,12 @@ package realrun
 import (
 	"cmp"
 	"context"
-	"math"
 	"slices"
 	"time"
 
 	"gossip/internal/base/wait"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/runspec"
-	"gossip/internal/study/scenario"
 )
 
 // sampler polls the nodes during a run, and records metrics over time for Result.Series. A time at which the nodes were
@@ -47,7 +45,7 @@ func (p *processes) startClock(ctx context.Context, start time.Time) {
 
 func newSampler(p *processes) *sampler {
 	s := &sampler{Sampling: p.Config.NewSampling(), run: p, poller: newPoller(p), ended: make(chan struct{})}
-	s.Curves = slices.DeleteFunc(s.Curves, func(c measure.SampledCurve) bool { return !scenario.IsPolled(c.Metric) })
+	s.Curves = slices.DeleteFunc(s.Curves, func(c measure.SampledCurve) bool { return !c.Metric.IsPolled() })
 
 	switch info := p.Protocol.Info(); {
 	case info.Learns():
@@ -120,11 +118,7 @@ func (s *sampler) sample(ctx context.Context, at time.Duration) *measure.Result 
 func (s *sampler) record(at time.Duration, r *measure.Result) {
 	for i := range s.Curves {
 		c := &s.Curves[i]
-		value, exists := r.Value(c.Metric.Name)
-		if !exists {
-			value = math.NaN()
-		}
-
+		value := r.ValueOrNaN(c.Metric.Name)
 		switch {
 		case !c.Metric.IsRate():
 			c.Curve.Add(inSeconds(at), value)

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"strings"
 	"sync"
 
 	"gossip/internal/core/gossip"
@@ -12,31 +13,19 @@ import (
 
 // pluginMetrics returns the metrics that the protocols, memberships and observers of the catalog define.
 func pluginMetrics() (all []Metric) {
-	add := func(owner, source string, declared []gossip.Metric) {
+	add := func(kind, plugin, source string, declared []gossip.Metric) {
 		for _, m := range declared {
-			if isReplaced(owner, m.Name) {
-				continue
+			if !isReplaced(plugin, m.Name) {
+				all = append(all, declaredBy(kind, plugin, source, m))
 			}
-
-			summary := "the mean over the live honest nodes at the end of the run"
-			if m.Ratio[0] != "" {
-				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
-			}
-			all = append(all, Metric{
-				Name:   m.Name,
-				Unit:   m.Unit,
-				Axis:   m.Name,
-				Source: source,
-				Doc:    owner + ": " + m.Doc + "; " + summary,
-			})
 		}
 	}
 
 	for _, info := range catalog.Protocols() {
-		add(info.Name, info.Source, info.Metrics)
+		add("protocol", info.Name, info.Source, info.Metrics)
 	}
 	for _, info := range catalog.Memberships() {
-		add(info.Name, info.Source, info.Metrics)
+		add("membership", info.Name, info.Source, info.Metrics)
 	}
 	for _, info := range catalog.Observers() {
 		all = append(all, ObservedBy(info)...)
@@ -44,27 +33,57 @@ func pluginMetrics() (all []Metric) {
 	return all
 }
 
+// declaredBy returns the row for a metric of a plug-in, whose kind is "protocol" or "membership".
+func declaredBy(kind, plugin, source string, m gossip.Metric) Metric {
+	summary := "the mean over the live honest nodes at the end of the run"
+	if m.Ratio[0] != "" {
+		summary = m.Ratio[0] + " divided by " + m.Ratio[1]
+	}
+
+	row := Metric{
+		Name: m.Name, Family: Declared, Unit: m.Unit, Axis: m.Name, Source: source,
+		Definition:        plugin + ": " + m.Doc + "; " + summary,
+		WhyNodeLacks:      UnknownReason,
+		rows:              ofNodes,
+		followsMembership: kind == "membership",
+		owner:             kind + " " + plugin,
+		isOfLiars:         m.OfLiars,
+	}
+	if IsUsersMetric(m.Name) {
+		row.Final = AtDeadline // only the user knows whether the value grows
+		row.Scale = scaleOfUsersMetric(m)
+	}
+	return row.completed()
+}
+
 // ObservedBy returns the metrics of an observer.
 func ObservedBy(info gossip.ObserverInfo) (all []Metric) {
+	owner := "observer " + info.Name
 	for _, m := range info.Metrics {
-		doc := m.Doc
-		if m.Ratio[0] != "" {
-			doc += "; " + m.Ratio[0] + " divided by " + m.Ratio[1]
+		row := Metric{
+			Name: m.Name, Family: Observed, Unit: m.Unit, Axis: m.Name, Source: owner,
+			Definition: m.Doc,
+			Scale:      scaleOfUsersMetric(m),
+			owner:      owner,
 		}
-		all = append(all, Metric{
-			Name:   m.Name,
-			Unit:   m.Unit,
-			Axis:   m.Name,
-			Source: "observer " + info.Name,
-			scope:  observed,
-			Doc:    doc,
-		})
+		if m.Ratio[0] != "" {
+			row.Definition += "; " + m.Ratio[0] + " divided by " + m.Ratio[1]
+		}
+		all = append(all, row.completed())
 	}
 	return all
 }
 
-// IsObserved reports whether a user's observer declares the metric.
-func (m Metric) IsObserved() bool { return m.scope == observed }
+// scaleOfUsersMetric infers a scale from the name and the unit, because a user's declaration has no field for it.
+func scaleOfUsersMetric(m gossip.Metric) Scale {
+	switch {
+	case strings.HasSuffix(m.Name, "error"):
+		return Decaying
+	case m.Unit == "fraction":
+		return Linear
+	}
+	return LogInSweeps
+}
 
 func isObserved(name string) bool { return catalog.ObserverWithMetric(name) != "" }
 
@@ -78,25 +97,6 @@ func IsUsersMetric(name string) bool {
 func isReplaced(owner, metric string) bool {
 	user := catalog.AddedOwnerOfMetric(metric)
 	return (user != "" && user != owner) || isObserved(metric)
-}
-
-// Owner returns the protocol, the membership or the observer that defines the metric, such as "protocol plumtree". It
-// returns "" for the metrics that the simulator defines.
-func (m Metric) Owner() string {
-	if m.IsObserved() {
-		return "observer " + catalog.ObserverWithMetric(m.Name)
-	}
-	for _, info := range catalog.Protocols() {
-		if m.IsAmong(info.Metrics) && !isReplaced(info.Name, m.Name) {
-			return "protocol " + info.Name
-		}
-	}
-	for _, info := range catalog.Memberships() {
-		if m.IsAmong(info.Metrics) && !isReplaced(info.Name, m.Name) {
-			return "membership " + info.Name
-		}
-	}
-	return ""
 }
 
 // IsAmong reports whether declared has the metric, or the value of which it is a statistic.

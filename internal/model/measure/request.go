@@ -2,12 +2,10 @@ package measure
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
-	"gossip/internal/model/settings"
 )
 
 // Per says what the rows of a result stand for. The zero value means that a run yields only its metrics.
@@ -55,57 +53,13 @@ func (q Request) RowMetrics(per Per) []Metric {
 	return slices.DeleteFunc(slices.Clone(q.Metrics), func(m Metric) bool { return !m.HasRows(per) })
 }
 
-// HasRows reports whether the metric has a meaning for rows of a kind.
-func (m Metric) HasRows(per Per) bool {
-	switch per {
-	case PerTime:
-		return m.changesOverTime()
-	case PerNode:
-		return m.IsNodeValue()
-	case PerMessage:
-		return m.IsBuiltInAmong(messageMetrics) || slices.Contains(deliveryValues, m.Base())
+// NeedsDetails reports whether the run must count the packets of each node and each message.
+func (q Request) NeedsDetails() bool {
+	needsDetails := func(m Metric) bool {
+		isOfSingleNodes := q.Per == PerNode || m.NeedsRequest()
+		return m.needsDetails && isOfSingleNodes
 	}
-	return true
-}
-
-// messageMetrics names the metrics that a single message has, in addition to the statistics of deliveryValues.
-var messageMetrics = []string{
-	"coverage", "residue", "traffic", "t_avg", "t_last", "t_50", "t_90", "t_99", "t_100", "payload_messages",
-	"duplicates", "rmr", "ldh", "mean_hop",
-}
-
-// changesOverTime reports whether the metric describes a moment of a run, or is a rate.
-func (m Metric) changesOverTime() bool {
-	if m.IsRate() || m.IsOfPlugin() { // plug-ins measure the current state
-		return true
-	}
-
-	isDuration := m.Unit == "time" || m.Name == "rounds" || m.Name == "events"
-	isOfFixedTime := m.Name == "test_error_10" || strings.HasPrefix(m.Name, "member_idle_")
-
-	// The busiest node of one interval is not the busiest node of the next, so these values cannot be summed up.
-	isSpreadOfTraffic := slices.Contains([]string{"max_load", "load", "sent_bytes", "traffic"}, m.Base())
-	return !isDuration && !isOfFixedTime && !isSpreadOfTraffic
-}
-
-// IsOfPlugin reports whether a protocol, a membership or an observer defines the metric, or the value of which it is a
-// statistic.
-func (m Metric) IsOfPlugin() bool { return m.scope == nil || m.IsObserved() }
-
-// NeedsRequest reports whether a run may lack the metric merely because its request does not have it.
-func (m Metric) NeedsRequest() bool {
-	isStatistic := m.Base() != m.Name
-	isCostly := m.IsOfGraph() || m.IsObserved()
-	return isStatistic || isCostly || m.IsBuiltInAmong([]string{"t", "hop", "load", "sent_bytes", "view_accuracy"})
-}
-
-// IsOfGraph reports whether the metric describes the graph that the live nodes and their peers form.
-func (m Metric) IsOfGraph() bool { return m.scope == ofGraph || m.scope == ofOverlay }
-
-// isOfMembership reports whether a membership changes the metric from one of its periods to the next.
-func (m Metric) isOfMembership() bool {
-	isOwn := m.HasNeed(settings.Membership) || strings.HasPrefix(m.Owner(), "membership ")
-	return isOwn || m.IsOfGraph() || m.Name == "sent_bytes"
+	return q.Per == PerMessage || slices.ContainsFunc(q.Metrics, needsDetails)
 }
 
 // Observer is a user's observer with the values of its parameters.

@@ -32,9 +32,9 @@ type Result struct {
 	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
 	IdleFaults map[int]fault.Idleness
 
-	// The metrics that the simulator defines are stored at their positions in the variable metrics.
-	values   [len(metrics)]float64
-	measured [len(metrics)]bool // whether the run has the metric
+	// The built-in metrics are stored at their positions in builtIn.
+	values   [builtInCount]float64
+	measured [builtInCount]bool // whether the run has the metric
 
 	others map[string]float64 // the metrics of the protocol and the membership, and the statistics of nodes' values
 }
@@ -59,8 +59,8 @@ func (r *Result) ValueOrNaN(name string) float64 {
 
 // Values iterates over the metrics that the run has.
 func (r *Result) Values(yield func(Metric, float64) bool) {
-	for i, m := range metrics {
-		if r.measured[i] && !IsUsersMetric(m.Name) && !yield(m, r.values[i]) {
+	for i := range builtIn {
+		if r.measured[i] && !IsUsersMetric(builtIn[i].Name) && !yield(builtIn[i], r.values[i]) {
 			return
 		}
 	}
@@ -101,7 +101,7 @@ func (r *Result) Set(name string, value float64) {
 	r.SetOther(name, value)
 }
 
-// SetOther sets a metric that the simulator does not list. Unlike Set, it accepts any name, because the metrics of a
+// SetOther sets a metric that is not built in. Unlike Set, it accepts any name, because the metrics of a
 // user's protocol may be missing from pluginMetrics.
 func (r *Result) SetOther(name string, value float64) {
 	if r.others == nil {

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// This file turns what a driver knows about single nodes and messages into statistics and rows. Real runs use it too.
+// This file turns what a driver knows about single nodes and messages into statistics and rows.
 
 // Rows has a column for each metric of Request.RowMetrics, by the name of the metric. A column is missing if no row
 // has a value.
@@ -29,24 +29,6 @@ func (c Column) All(yield func(id int, value float64) bool) {
 			return
 		}
 	}
-}
-
-// nodeValues names the metrics of the simulator that each node has a value of. Each metric of a protocol or a
-// membership is a value of nodes too.
-var nodeValues = []string{
-	"coverage", "traffic", "t", "hop", "duplicates", "load", "sent_bytes", "estimate", "test_error", "degree",
-	"in_degree", "view_accuracy",
-}
-
-// deliveryValues names the values that a node has once for each message that it has received.
-var deliveryValues = []string{"t", "hop"}
-
-// IsNodeValue reports whether each node has a value of the metric. The metric is then their mean.
-func (m Metric) IsNodeValue() bool {
-	if m.IsOfPlugin() {
-		return m.Base() == m.Name && !m.IsObserved()
-	}
-	return slices.Contains(nodeValues, m.Name)
 }
 
 // SetNodeValue sets what a request needs of a value of nodes. nodes yields the ID and the value of each node that has
@@ -74,7 +56,7 @@ func (r *Result) setNodeValue(q Request, name string, nodes iter.Seq2[int, float
 			continue
 		}
 		if _, isSet := r.Value(m.Name); !isSet {
-			r.SetByName(m.Name, m.statistic().of(values, len(values)))
+			r.SetByName(m.Name, m.statistic.of(values, len(values)))
 		}
 	}
 }
@@ -104,11 +86,11 @@ type Deliveries struct {
 
 // NeedsDeliveries reports whether Result.SetDeliveries would set anything.
 func (q Request) NeedsDeliveries() bool {
-	return q.needsDeliveriesByNode() || slices.ContainsFunc(deliveryValues, q.HasValue)
+	return q.needsDeliveriesByNode() || slices.ContainsFunc(q.Metrics, Metric.IsOfDeliveries)
 }
 
 func (q Request) needsDeliveriesByNode() bool {
-	isStatisticOfCoverage := func(m Metric) bool { return m.Base() == "coverage" && m.Name != "coverage" }
+	isStatisticOfCoverage := func(m Metric) bool { return m.Family == Coverage && m.IsStatistic() }
 	return q.Per == PerNode || slices.ContainsFunc(q.Metrics, isStatisticOfCoverage)
 }
 
@@ -118,7 +100,7 @@ func (q Request) needsDeliveriesByNode() bool {
 // row of a node has its mean over the messages that it has received.
 func (r *Result) SetDeliveries(q Request, d Deliveries) {
 	for _, m := range q.Metrics {
-		if slices.Contains(deliveryValues, m.Base()) {
+		if m.IsOfDeliveries() {
 			r.Set(m.Name, d.meanOverMessages(m))
 		}
 	}
@@ -128,7 +110,7 @@ func (r *Result) SetDeliveries(q Request, d Deliveries) {
 
 	received := d.byNode()
 	for _, m := range q.RowMetrics(PerNode) {
-		if !slices.Contains(deliveryValues, m.Name) {
+		if !m.IsOfDeliveries() {
 			continue
 		}
 		for _, id := range d.Nodes {
@@ -148,7 +130,7 @@ func (r *Result) SetDeliveries(q Request, d Deliveries) {
 // meanOverMessages returns the mean of a statistic of t or hop. A percentile is NaN unless each message has reached it.
 // The other statistics leave out a message that no node has received from a peer.
 func (d Deliveries) meanOverMessages(m Metric) float64 {
-	name, statistic := m.Base(), m.statistic()
+	name, statistic := m.Base(), m.statistic
 	_, isPercentile := statistic.percent()
 
 	var ofMessages []float64

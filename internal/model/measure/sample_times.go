@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
 )
 
 // MaxSteps is the most steps that a table or a plot over time has. A longer run gets longer steps.
@@ -54,6 +55,11 @@ func (q Request) finestTick(protocol *gossip.Protocol, network link.Settings, is
 		tick *= 10
 	}
 	return Tick(tick)
+}
+
+// isOfMembership reports whether a membership changes the metric from one of its periods to the next.
+func (m Metric) isOfMembership() bool {
+	return m.followsMembership || m.Family == Graph || m.HasNeed(settings.Membership)
 }
 
 // Step returns the time between two samples at the end of a run of this length. That is the shortest of 1, 5, 10, 50,

@@ -25,35 +25,48 @@ func statisticMetric(name string) (_ Metric, found bool) {
 	if !found || !value.IsNodeValue() {
 		return Metric{}, false
 	}
-
-	words := suffix.words()
-	m := value
-	m.Name = name
-	m.Axis = words + " of " + value.Axis
-	m.Doc = fmt.Sprintf("the %s of %s over the nodes", words, value.Name)
-	return m, true
+	return suffix.metricOf(value), true
 }
 
-// Base returns the name of the value of nodes of which the metric is a statistic, such as "t" for t_95. For a metric
-// that Metrics lists, it returns the metric's own name.
-func (m Metric) Base() string {
-	cut := strings.LastIndexByte(m.Name, '_')
-	if cut < 0 || !statistic(m.Name[cut+1:]).isValid() || isListedMetric(m.Name) {
-		return m.Name
+// metricOf derives the row of a statistic from that of a value of nodes.
+func (s statistic) metricOf(value Metric) Metric {
+	m := value
+	m.base, m.statistic = value.Name, s
+	m.Name = value.Name + "_" + string(s)
+	m.Axis = s.words() + " of " + value.Axis
+	m.Definition = fmt.Sprintf("the %s of %s over the nodes", s.words(), value.Name)
+	m.Doc = m.Definition
+	if value.Label != "" {
+		m.Label = s.words() + " of " + value.Label
 	}
-	return m.Name[:cut]
+
+	m.Measured = OnRequest
+	m.rows &= ofDeliveries // a single message has statistics only of its deliveries
+	if value.IsRate() {    // the busiest node of one interval is not the busiest node of the next
+		m.OverTime = NoCurve
+	}
+	if value.Real == FromDeliveries {
+		m.Real = AtEnd
+	}
+
+	m.Scale = LogInSweeps
+	if s == "sd" && value.IsPrecise { // the nodes converge on one value
+		m.Scale = Decaying
+		m.IsPrecise = false
+	}
+
+	if m.IsPercentile() && m.IsOfDeliveries() { // the percentile also counts the nodes that still wait
+		m.Family = Milestones
+		m.Final = families[Milestones].final
+		m.WhyMissing = families[Milestones].whyMissing
+	}
+	return m
 }
 
 // IsPercentile reports whether the metric is a percentile of the value of Base.
 func (m Metric) IsPercentile() bool {
-	_, isPercentile := m.statistic().percent()
+	_, isPercentile := m.statistic.percent()
 	return isPercentile
-}
-
-// statistic returns what the metric computes from the value of Base.
-func (m Metric) statistic() statistic {
-	suffix := strings.TrimPrefix(m.Name, m.Base())
-	return statistic(strings.TrimPrefix(suffix, "_"))
 }
 
 // isValid reports whether the text names a statistic other than the mean.

@@ -15,18 +15,13 @@ func (c Config) MeasuresChangedTexts() bool {
 	return c.CountChanged || slices.ContainsFunc(c.Faults, isCorrupt)
 }
 
-// overlayMetrics names the metrics that a run has without a request if its membership builds an overlay.
-var overlayMetrics = []string{
-	"in_degree", "in_degree_sd", "clustering", "components", "largest_component", "dead_links", "one_sided",
-}
-
 // MeasuresGraph reports whether the result has any metric of the graph.
 func (c Config) MeasuresGraph() bool { return len(c.FinalGraphMetrics()) > 0 }
 
 // RequestedGraphMetrics returns the metrics of the graph that the request has, and that the run can have.
 func (c Config) RequestedGraphMetrics() (requested []measure.Metric) {
 	for _, m := range c.Request.Metrics {
-		if m.IsOfGraph() && (c.Protocol.HasMembership() || !m.HasNeed(settings.Membership)) {
+		if m.Family == measure.Graph && (c.Protocol.HasMembership() || !m.HasNeed(settings.Membership)) {
 			requested = append(requested, m)
 		}
 	}
@@ -37,10 +32,7 @@ func (c Config) RequestedGraphMetrics() (requested []measure.Metric) {
 func (c Config) FinalGraphMetrics() []measure.Metric {
 	final := c.RequestedGraphMetrics()
 	if c.Protocol.HasOverlay() {
-		for _, name := range overlayMetrics {
-			m, _ := measure.LookupMetric(name)
-			final = append(final, m)
-		}
+		final = append(final, measure.OverlayMetrics()...)
 	}
 	return final
 }

@@ -114,7 +114,6 @@ func (p *Part) unmeasured(d *Design) (names []string) {
 
 // mayHaveSkipped reports whether the runs of the part can lack a metric for no other reason than that nobody asked.
 func (p *Part) mayHaveSkipped(m measure.Metric) bool {
-	unknownToRelease := []string{"estimate", "true_value", "view_accuracy"} // earlier releases do not measure these
-	mayBeUnknown := p.Version != version.Source() && slices.Contains(unknownToRelease, m.Name)
+	mayBeUnknown := p.Version != version.Source() && m.IsAddedLater
 	return (m.NeedsRequest() || mayBeUnknown) && !slices.Contains(p.Request.Metrics, m.Name)
 }

@@ -27,20 +27,13 @@ func estimateRequest(s *scenario.Setup) int64 {
 	q, n := s.Request, float64(s.Topology.N)
 
 	need := 0.0
-	listsDeliveries := q.NeedsDeliveries() || q.Per == measure.PerMessage
 	for _, m := range q.Metrics {
 		if m.NeedsRequest() || q.Per == measure.PerNode {
 			need += n * memoryPerNodeValue
 		}
-		switch m.Base() {
-		case "traffic", "duplicates":
-			listsDeliveries = listsDeliveries || m.NeedsRequest()
-		case "sent_bytes":
-			listsDeliveries = true
-		}
 	}
 
-	if listsDeliveries {
+	if q.NeedsDeliveries() || q.NeedsDetails() {
 		need += n * float64(s.Load.Count) * memoryPerListedDelivery
 	}
 	return int64(min(need, maxDigestEstimate))

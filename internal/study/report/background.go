@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
@@ -14,9 +13,7 @@ import (
 
 // backgroundNotes returns these notes for a reader of the shown metrics.
 func (r *Report) backgroundNotes(shown []string) (notes []string) {
-	showsAlarms := slices.ContainsFunc(shown, func(name string) bool {
-		return strings.HasPrefix(name, "false_positive") || strings.HasPrefix(name, "false_alarm")
-	})
+	showsAlarms := hasFamily(shown, measure.FalseDeaths)
 	asksForAlarms := r.design.Scenario.Metrics != nil || studiesDetection(r.design) // not shown merely by default
 	if showsAlarms && asksForAlarms {
 		notes = append(notes, r.noFalsePositiveNotes()...)
@@ -32,13 +29,13 @@ func (r *Report) backgroundNotes(shown []string) (notes []string) {
 }
 
 // runLengthNotes returns a note if the runs have faults, and the shown metrics include the mean cost of the membership.
-// With faults, that mean depends on the length of a run. The corresponding member_idle_ metric does not.
+// With faults, that mean depends on the length of a run. Its idle variant does not.
 func (r *Report) runLengthNotes(shown []string) []string {
 	var means, idle []string
-	for _, quantity := range []string{"load", "bytes", "bandwidth"} {
-		if name := "member_" + quantity; slices.Contains(shown, name) && r.hasMetric(name) {
-			means = append(means, name)
-			idle = append(idle, "member_idle_"+quantity)
+	for _, m := range measure.Metrics() {
+		if m.IdleVariant != "" && slices.Contains(shown, m.Name) && r.hasMetric(m.Name) {
+			means = append(means, m.Name)
+			idle = append(idle, m.IdleVariant)
 		}
 	}
 

@@ -18,31 +18,24 @@ import (
 
 // A caveat warns about the means of some metrics, at the points at which it applies.
 type caveat struct {
-	text    string   // the sentence; METRICS in it stands for the names of the metrics that it concerns
-	hint    string   // see note.hint
-	metrics []string // the metrics that the caveat can concern; nil means all
+	text string // the sentence; METRICS in it stands for the names of the metrics that it concerns
+	hint string // see note.hint
+
+	metrics func(measure.Metric) bool // selects the metrics that the caveat can concern; nil means all
 	applies func(p Summary, metric string) bool
 
 	notWith   []measure.Per // the kinds of rows that do not have the problem
 	isWarning bool          // see note.isWarning
 }
 
-// reachedOnlyMetrics names the times that are means or maxima over the nodes that a message has reached.
-func reachedOnlyMetrics() []string { return []string{"t_avg", "t_urgent", "t_ordinary", "t_last"} }
+// inFamilies returns a test of whether a metric belongs to one of some families.
+func inFamilies(families ...measure.Family) func(measure.Metric) bool {
+	return func(m measure.Metric) bool { return m.IsIn(families...) }
+}
 
-// likeMetric returns the name of a metric that has the same caveats, and lacks a value for the same reasons. A
-// statistic follows its value of nodes, but those of t and hop follow the metrics that sum them up in the same way.
-func likeMetric(name string) string {
-	m := scenario.MetricNamed(name)
-	switch base := m.Base(); {
-	case base != "t" && base != "hop":
-		return cmp.Or(base, name)
-	case m.IsPercentile():
-		return "t_50"
-	case base == "t":
-		return "t_avg"
-	}
-	return "mean_hop"
+// hasFamily reports whether one of the named metrics belongs to one of some families.
+func hasFamily(metrics []string, families ...measure.Family) bool {
+	return slices.ContainsFunc(metrics, func(name string) bool { return scenario.MetricNamed(name).IsIn(families...) })
 }
 
 // allCaveats lists the caveats, the most important first.
@@ -50,7 +43,7 @@ func (r *Report) allCaveats() []caveat {
 	return []caveat{{
 		text:    "the estimates are biased, because mass was lost or added",
 		hint:    "see mass_error",
-		metrics: []string{"relative_error", "estimate"},
+		metrics: func(m measure.Metric) bool { return m.IsBiasedByMass },
 		applies: func(p Summary, _ string) bool { return p.isBiasedByMass() },
 	}, {
 		text:    "the time limit cut short METRICS",
@@ -59,31 +52,30 @@ func (r *Report) allCaveats() []caveat {
 		notWith: []measure.Per{measure.PerTime},
 	}, {
 		text:      "times count only the nodes reached, and some runs had a coverage below 95%",
-		metrics:   reachedOnlyMetrics(),
+		metrics:   inFamilies(measure.DeliveryTimes),
 		applies:   func(p Summary, _ string) bool { return p.missesNodes() },
 		notWith:   []measure.Per{measure.PerNode},
 		isWarning: true,
 	}, {
 		text:    "the means mix runs that spread with runs that stopped early",
 		hint:    "see --per run",
-		metrics: []string{"coverage", "residue"},
+		metrics: inFamilies(measure.Coverage),
 		applies: func(p Summary, _ string) bool { return p.hasTwoGroups() },
 		notWith: []measure.Per{measure.PerRun, measure.PerNode},
 	}, {
 		text:    "the coverage includes late repair by reconciliation",
 		hint:    "--until sets a deadline",
-		metrics: []string{"coverage", "residue"},
+		metrics: inFamilies(measure.Coverage),
 		applies: func(p Summary, _ string) bool { return p.dependsOnReconciliation() },
 	}, {
-		text: "METRICS may include late repair by reconciliation",
-		hint: "--until sets a deadline",
-		applies: func(p Summary, metric string) bool {
-			return scenario.MetricNamed(metric).IsObserved() && p.dependsOnReconciliation()
-		},
+		text:    "METRICS may include late repair by reconciliation",
+		hint:    "--until sets a deadline",
+		metrics: measure.Metric.IsObserved,
+		applies: func(p Summary, _ string) bool { return p.dependsOnReconciliation() },
 	}, {
 		text:    "the times mix runs with a fast origin and runs with a slow one",
 		hint:    "--upload can give the origin one rate, as in 1=10MB",
-		metrics: append(reachedOnlyMetrics(), "t_50", "t_90", "t_99", "t_100"),
+		metrics: inFamilies(measure.DeliveryTimes, measure.Milestones),
 		applies: func(p Summary, _ string) bool { return p.mixesOriginUploads() },
 		notWith: []measure.Per{measure.PerRun},
 	}, {
@@ -119,7 +111,7 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 
 	for i, p := range r.Points {
 		for _, metric := range shown {
-			canConcern := c.metrics == nil || slices.Contains(c.metrics, likeMetric(metric))
+			canConcern := c.metrics == nil || c.metrics(scenario.MetricNamed(metric))
 			if canConcern && p.Metrics[metric] != nil && c.applies(p, metric) {
 				cells = append(cells, cell{point: i, metric: metric})
 			}
@@ -132,8 +124,7 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 // of the metrics. It names the worst point instead.
 func (r *Report) missedNodesNotes(metrics ...string) []string {
 	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !p.missesNodes() })
-	isConcerned := func(metric string) bool { return slices.Contains(reachedOnlyMetrics(), likeMetric(metric)) }
-	if len(withMisses) == 0 || !slices.ContainsFunc(metrics, isConcerned) {
+	if len(withMisses) == 0 || !hasFamily(metrics, measure.DeliveryTimes) {
 		return nil
 	}
 

@@ -3,11 +3,9 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/model/measure"
-	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -199,31 +197,21 @@ func withoutMetric(metrics []measure.Metric, unwanted measure.Metric) []measure.
 
 // A timeChart is a default chart that has the time or the cycles on its x axis.
 type timeChart struct {
-	subject string                    // what the chart shows, for messages
-	metric  string                    // the metric on its y axis; "" if it has none
-	reveals func(measure.Metric) bool // whether another metric can be read from the chart
+	subject string // what the chart shows, for messages
+	metric  string // the metric on its y axis, or measure.Listings
 }
 
 var (
-	coverageOverTime = timeChart{"coverage over time", "coverage", func(m measure.Metric) bool {
-		return m.Unit == "time" && m.HasNeed(settings.Spreading)
-	}}
-	errorOverTime = timeChart{"the error over time", "relative_error", func(m measure.Metric) bool {
-		return slices.Contains([]string{"end_time", "rounds", "variance_factor"}, m.Name)
-	}}
-	errorByCycle = timeChart{"the test error by cycle", "test_error", func(m measure.Metric) bool {
-		return m.Name == "test_error_10"
-	}}
-	membersOverTime = timeChart{"suspected and dead members", "", func(m measure.Metric) bool {
-		isAboutDeaths := slices.Contains([]string{"pool_deaths", "private_deaths", "still_dead", "t_recover"}, m.Name)
-		return isAboutDeaths || strings.HasPrefix(m.Name, "detect_") || strings.HasPrefix(m.Name, "false_")
-	}}
+	coverageOverTime = timeChart{"coverage over time", "coverage"}
+	errorOverTime    = timeChart{"the error over time", "relative_error"}
+	errorByCycle     = timeChart{"the test error by cycle", "test_error"}
+	membersOverTime  = timeChart{"suspected and dead members", measure.Listings}
 )
 
 // otherMetricNote returns a note if the chart is the default, and shows none of --metrics. Otherwise it returns "".
 func (c timeChart) otherMetricNote(d *experiment.Design) string {
 	s := d.Scenario
-	isShown := func(m measure.Metric) bool { return m.Name == c.metric || c.reveals(m) }
+	isShown := func(m measure.Metric) bool { return m.Name == c.metric || m.RevealedBy == c.metric }
 	isChosen := s.Chart != "" || s.Metric != ""
 	if isChosen || s.Metrics == nil || slices.ContainsFunc(s.Metrics, isShown) {
 		return ""

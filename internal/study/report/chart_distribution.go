@@ -93,14 +93,11 @@ func (r *Report) populations(p Summary, m measure.Metric) (all []population) {
 // countedNodesOf returns how many nodes of a run have a value of a metric, or lack it because no message reached them.
 func countedNodesOf(run experiment.Run, m measure.Metric) int {
 	count := len(run.Rows[m.Name])
-	if isDeliveryValue(m) {
+	if m.IsOfDeliveries() {
 		return max(count, len(run.Rows["coverage"])) // the runs measure it for this purpose
 	}
 	return count
 }
-
-// isDeliveryValue reports whether a node has a value of the metric only if a message has reached it.
-func isDeliveryValue(m measure.Metric) bool { return m.Name == "t" || m.Name == "hop" }
 
 // stepsOf returns the values at which a distribution function rises, given all values in ascending order. If these are
 // too many, it returns evenly spaced quantiles, including the minimum and the maximum.

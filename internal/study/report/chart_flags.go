@@ -115,7 +115,7 @@ func arrangeMetrics(d *experiment.Design, metrics []measure.Metric) (plots [][]m
 }
 
 // isReference reports whether a metric is what other metrics should approach, instead of a result of the protocol.
-func isReference(m measure.Metric) bool { return m.Name == "true_value" }
+func isReference(m measure.Metric) bool { return m.ReferenceOf != "" }
 
 // areComparable reports whether two metrics can share a y axis.
 func areComparable(a, b measure.Metric) bool {

@@ -130,11 +130,8 @@ func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
 
 // chooseLogAxes makes the axes of a chart from chartAgainst logarithmic if their values need that.
 func (r *Report) chooseLogAxes(c *render.Chart, f Figure) {
-	// Single rows nearly always include a small value, so their range alone says little.
 	mayBeLog := func(m measure.Metric) bool {
-		isShare := slices.Contains([]string{"coverage", "largest_component", "clustering"}, m.Name)
-		isShare = isShare || (measure.IsUsersMetric(m.Name) && m.Unit == "fraction")
-		return decays(m) || (f.kind == sweepFigure && !isShare)
+		return decays(m) || (f.kind == sweepFigure && m.Scale == measure.LogInSweeps)
 	}
 
 	xs, ys := coordinates(c.Series)

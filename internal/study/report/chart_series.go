@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
@@ -183,12 +182,8 @@ func (f Figure) stack(c *render.Chart, plots []render.Subplot, bands []render.Ba
 	}
 }
 
-// decays reports whether a metric is meant to fall toward 0 by orders of magnitude, which only a logarithmic axis
-// shows.
-func decays(m measure.Metric) bool {
-	isError := strings.HasSuffix(m.Name, "error") && m.Name != "test_error"
-	return isError || m.Name == "residue" || m.Name == "estimate_sd"
-}
+// decays reports whether only a logarithmic axis shows how a metric falls.
+func decays(m measure.Metric) bool { return m.Scale == measure.Decaying }
 
 // lastX returns the largest x of curves whose points are ascending.
 func lastX(curves []render.Series) (last float64) {

@@ -120,8 +120,7 @@ func (r *Report) explainSeries(c clock, curves []render.Series, metrics []measur
 		sentences = append(sentences, "A rate is the mean since the previous point.")
 	}
 	hasStream := r.design.AnyPoint(func(p scenario.Point) bool { return p.Setup.Load.Count > 1 })
-	isCoverage := func(m measure.Metric) bool { return m.Base() == "coverage" || m.Name == "residue" }
-	if c == runClock && hasStream && slices.ContainsFunc(metrics, isCoverage) {
+	if c == runClock && hasStream && slices.ContainsFunc(metrics, inFamilies(measure.Coverage)) {
 		sentences = append(sentences, "All messages that were published so far count.")
 	}
 	if c == runClock && slices.ContainsFunc(r.Points, func(p Summary) bool { return p.keepsLastValue(metrics) }) {

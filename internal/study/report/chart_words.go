@@ -32,23 +32,10 @@ func (r *Report) metricLabel(m measure.Metric) (name, unit string) {
 
 // timeLabel returns the name of a time on an axis.
 func timeLabel(m measure.Metric) string {
-	shortNames := map[string]string{
-		"t_avg":        "mean delivery time",
-		"t_last":       "time to last delivery",
-		"end_time":     "run duration",
-		"detect_first": "time to first detection",
-		"detect_dead":  "time until declared dead",
-		"detect_last":  "time until all nodes know",
-		"t_agree":      "convergence time",
-	}
-	short := shortNames[m.Name]
-	if m.Base() == "t" {
-		short = m.Axis
-	}
 	if m.Owner() != "" { // a plug-in has declared the metric
-		short = text.Words(m.Name)
+		return text.Words(m.Name)
 	}
-	return cmp.Or(short, "time "+m.Axis)
+	return cmp.Or(m.Label, "time "+m.Axis)
 }
 
 // explainCurves returns the text below a plot of the metrics: what its curves and bands are, and which runs they leave

@@ -155,7 +155,7 @@ func (r *Report) rowHeader(keys []string, facts []fact, metrics []measure.Metric
 // or have only with a membership.
 func isLaterMetric(name string) bool {
 	m, isMetric := measure.LookupMetric(name)
-	return isMetric && (m.NeedsRequest() || name == "estimate" || name == "true_value")
+	return isMetric && (m.NeedsRequest() || m.IsAddedLater)
 }
 
 // valueColumns names the columns that the metrics have in a row.

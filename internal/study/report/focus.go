@@ -100,7 +100,7 @@ func (r *Report) studiesIncident() bool {
 	return studiesPool && len(d.Scenario.FaultTexts()) > 0 && !hasCrashesOnly(d)
 }
 
-// fittingIncidentMetrics names the incidentMetrics that fit the faults, and the detection time of any crashes.
+// fittingIncidentMetrics names the metrics of incidents that fit the faults, and the detection time of any crashes.
 func (r *Report) fittingIncidentMetrics() []string {
 	canRecover := func(p Summary) bool {
 		if len(p.Runs) == 0 {
@@ -110,7 +110,7 @@ func (r *Report) fittingIncidentMetrics() []string {
 		return doFaultsEnd
 	}
 
-	names := append([]string{"detect_last"}, incidentMetrics()...)
+	names := append([]string{"detect_last"}, measure.Incidents.Names()...)
 	if !slices.ContainsFunc(r.Points, canRecover) {
 		return slices.DeleteFunc(names, func(name string) bool { return name == "t_recover" })
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,14 +16,6 @@ import (
 )
 
 // This file says why runs have no value of a metric.
-
-const (
-	notSpreadReason   = "no live node got a message from a peer"
-	partialViewReason = "the nodes know only some of the members"
-
-	// unknownReason is for the metrics that protocols and memberships define, whose conditions only they know.
-	unknownReason = "the runs did not meet the conditions in gossip help simulate-metrics"
-)
 
 // A gap is a reason why cells lack a value in all their runs, or in some of them.
 type gap struct {
@@ -67,13 +60,14 @@ func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
 		return g, false
 	}
 
+	m := scenario.MetricNamed(metric)
 	lacking := slices.IndexFunc(p.Runs, func(run experiment.Run) bool { return !has(run, metric) })
-	g.reason = r.whyMissing(p, p.Runs[lacking], scenario.MetricNamed(metric))
+	g.reason = r.whyMissing(p, p.Runs[lacking], m)
 	if p.Metrics[metric] != nil {
 		g.part = "runs"
 	}
 
-	isAboutMissedNodes := g.reason == notSpreadReason && slices.Contains(reachedOnlyMetrics(), likeMetric(metric))
+	isAboutMissedNodes := g.reason == measure.NotSpreadReason && m.Family == measure.DeliveryTimes
 	hasCaveat := g.part != "" && isAboutMissedNodes && p.missesNodes()
 	return g, !hasCaveat
 }
@@ -90,29 +84,26 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m measure.Metric) str
 		return m.Owner() + " has measured only NaN, as after a division by 0"
 	case isReal && m.IsSimulatedOnly():
 		return "real processes do not measure this; try gossip simulate"
-	case isReal && isCountOfPackets(m) && hasOutages(p):
+	case isReal && m.Real == measure.FromCounters && hasOutages(p):
 		return "a real node that is down or paused cannot report its packets"
 	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
 		return r.whyNoCoverage(p, run)
 	case !isReal && isUnknownToRelease(p, run, m):
 		return "the parts are from a release that did not measure this; run the shards again"
 	case m.Name == "t_recover":
-		return whyNoRecovery(p, run)
+		return cmp.Or(whyNoRecovery(p, run), m.WhyMissing)
 	case run.End == trace.Expired && r.isCutShort(p, m.Name):
 		return "the time limit ended the run first; raise --until"
-	case m.Name == "variance_factor" && p.Setup.Faults.Has(fault.Join):
-		return "the estimates did not differ for a whole round after the last join"
-	case m.IsOfGraph():
-		return whyNoGraphMetric(p, run, m)
-	}
-
-	if reason := ownReason(run, m); reason != "" {
-		return reason
-	}
-	if isReal {
+	case m.Name == "variance_factor":
+		return cmp.Or(whyNoWholeRound(p, run), m.WhyMissing)
+	case m.Family == measure.Graph && run.Live > peergraph.MaxUnequalViews && detectsFailures(*p.Point):
+		return "the full views of more than " + text.Thousands(peergraph.MaxUnequalViews) + " live nodes differ"
+	case m.WhyMissing != "":
+		return m.WhyMissing
+	case isReal:
 		return "real processes did not measure this with these settings; try gossip simulate"
 	}
-	return unknownReason
+	return measure.UnknownReason
 }
 
 // whyNotExpected returns the reason why a metric does not apply to the settings of a point. The reason does not name
@@ -134,87 +125,42 @@ func whyNotExpected(p Summary, m measure.Metric) string {
 	return reason
 }
 
-// ownReason returns the reason why a metric lacks a value in a run to which it applies, or "" if it always has one.
-func ownReason(run experiment.Run, m measure.Metric) string {
-	switch metric := likeMetric(m.Name); metric {
-	// These are the metrics of messages and of the shared state.
-	case "t_avg", "t_last", "ldh", "mean_hop", "rmr":
-		return notSpreadReason
-	case "t_urgent", "t_ordinary":
-		return "no " + strings.TrimPrefix(metric, "t_") + " message reached another node"
-	case "t_50", "t_90", "t_99", "t_100":
-		return "the coverage stayed too low"
-	case "changed_delivered", "changed_held":
-		return "no live honest node has a message"
-	case "load", "sent_bytes":
-		return "no node that counts is live"
-	case "t_agree":
-		return "the nodes never reached the same state"
-
-	// These are the metrics of a membership.
-	case "detect_first", "detect_dead", "detect_mean", "detect_last":
-		return "no crashed node was declared dead before its restart or the end of the run"
-	case "false_alarms", "false_alarm_rate", "pool_deaths", "private_deaths", "still_dead":
-		return partialViewReason
-	case "view_accuracy":
-		return "no live node has another node in its view"
-	case "passive_view":
-		return "the membership builds no such overlay"
-	case "member_idle_load", "member_idle_bytes", "member_idle_bandwidth":
-		return "the warm-up (--settle) was too short"
-
-	// These are the metrics of aggregation and learning.
-	case "estimate":
-		return "no live honest node has an estimate"
-	case "liar_pull":
-		return "the liars claim the true result, or no honest node has an estimate"
-	case "test_error_10":
-		return "the run had fewer than 10 cycles"
-	case "variance_factor":
-		if rounds, _ := run.Value("rounds"); rounds == 0 {
-			return "the run ended before its first round"
-		}
-		return "no two nodes begin with different estimates"
-	}
-	return ""
-}
-
 // isUnknownToRelease reports whether a simulated run comes from a release that did not have a metric of incidents.
 func isUnknownToRelease(p Summary, run experiment.Run, m measure.Metric) bool {
 	predatesIncidents := detectsFailures(*p.Point) && !has(run, "pool_deaths")
-	return predatesIncidents && slices.Contains(incidentMetrics(), m.Name)
+	return predatesIncidents && m.Family == measure.Incidents
 }
 
-// whyNoRecovery returns the reason why a run lacks t_recover.
+// whyNoRecovery returns the reason why a run could not show a recovery, or "" if it could.
 func whyNoRecovery(p Summary, run experiment.Run) string {
 	faultsEnd, doFaultsEnd := p.timelineOf(run).LastEnd()
 	end, _ := run.Value("end_time")
 	switch {
 	case !detectsFailures(*p.Point):
-		return partialViewReason
+		return measure.PartialViewReason
 	case !doFaultsEnd:
 		return "there is no time at which all faults have ended"
 	case p.inUnits(faultsEnd) > end:
 		return "the run ended before the faults did; raise --until"
 	}
-	return "live members were still listed as dead at the end"
+	return ""
+}
+
+// whyNoWholeRound returns the reason why an aggregation has no round to measure, or "" if it has one.
+func whyNoWholeRound(p Summary, run experiment.Run) string {
+	if p.Setup.Faults.Has(fault.Join) {
+		return "the estimates did not differ for a whole round after the last join"
+	}
+	if rounds, _ := run.Value("rounds"); rounds == 0 {
+		return "the run ended before its first round"
+	}
+	return ""
 }
 
 // timelineOf returns the changes that the faults make in a run. Their times are exact, but their nodes may differ.
 func (p Summary) timelineOf(run experiment.Run) fault.Timeline {
 	timeline, _ := p.Setup.Faults.Timeline(p.Setup.Topology.N, run.Seed) // cannot fail: the run has used this plan
 	return timeline
-}
-
-// whyNoGraphMetric returns the reason why a run lacks a metric of the graph.
-func whyNoGraphMetric(p Summary, run experiment.Run, m measure.Metric) string {
-	switch {
-	case run.Live > peergraph.MaxUnequalViews && detectsFailures(*p.Point):
-		return "the full views of more than " + text.Thousands(peergraph.MaxUnequalViews) + " live nodes differ"
-	case m.Name == "path_length":
-		return "no two live nodes are connected"
-	}
-	return "no node that counts is live"
 }
 
 // whyNoCoverage returns the reason why a run that has messages has none of their metrics.
@@ -250,11 +196,6 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 func hasOutages(p Summary) bool {
 	plan := p.Setup.Faults
 	return plan.Crashes(p.Setup.Nodes) || plan.Has(fault.Pause) || plan.Has(fault.Join)
-}
-
-// isCountOfPackets reports whether real nodes compute a metric from their counters of sent packets.
-func isCountOfPackets(m measure.Metric) bool {
-	return m.Name == "traffic" || m.Unit == "packets" || m.Unit == "bytes"
 }
 
 // has reports whether a run has a value of a metric.

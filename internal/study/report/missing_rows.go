@@ -66,7 +66,7 @@ func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m measure.Metri
 	case measure.PerMessage:
 		accepted, _ := run.Value("accepted")
 		if values < int(accepted) {
-			return cmp.Or(ownReason(*run, m), unknownReason)
+			return cmp.Or(m.WhyMissing, measure.UnknownReason)
 		}
 		if values < p.measuredMessages() {
 			return "their origin was not running, or the run ended before their time"
@@ -78,20 +78,11 @@ func (r *Report) whySomeRowsLack(p Summary, run *experiment.Run, m measure.Metri
 // whyNodeLacks returns the reason why a node that has a row lacks a value that other nodes have.
 func whyNodeLacks(p Summary, m measure.Metric) string {
 	countsAllNodes := p.Setup.Load.Subscribers == 0 && !slices.ContainsFunc(p.Setup.Faults, fault.Fault.IsByzantine)
-	switch m.Name {
-	case "t", "hop":
-		if countsAllNodes {
-			return "no message reached them"
-		}
+	switch {
+	case m.IsOfDeliveries() && countsAllNodes:
+		return "no message reached them"
+	case m.IsOfDeliveries():
 		return "no message reached them, or they are Byzantine or not subscribed"
-	case "estimate":
-		return "they have no estimate yet"
-	case "view_accuracy":
-		return "their views are empty"
 	}
-
-	if m.Owner() != "" {
-		return unknownReason
-	}
-	return "they are Byzantine or not subscribed"
+	return cmp.Or(m.WhyNodeLacks, "they are Byzantine or not subscribed")
 }

@@ -12,6 +12,8 @@ func TestWhichMetricsTheTimeLimitCutsShort(t *testing.T) {
 	for _, c := range []struct{ flags, fault, cut, final string }{
 		{line, "", "", "coverage t_last end_time"},
 		{line + "--until 65ms", "", "t_last t_90 end_time messages", "coverage t_50 relative_error"},
+		{line + "--until 65ms", "corrupt 3", "changed_delivered", "accepted"},
+		{"full -n 5 --protocol dedup --latency 10ms --until 15ms", "corrupt 3", "changed_held", "changed_delivered"},
 		{"full -n 5 --protocol dedup --latency 10ms --until 15ms", "", "end_time duplicates", "coverage t_last"},
 		{"line -n 10 --protocol pushsum --synchronous --until 5", "", "end_time rounds messages",
 			"relative_error mass_error variance_factor coverage"},

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
+	"gossip/internal/study/scenario"
 )
 
 // A scale says how a table shows the values of a metric: large values in a multiple of their unit, and estimates with
@@ -51,10 +52,8 @@ func (r *Report) scaleOf(m measure.Metric) scale {
 // scaleFor returns the scale for some values of a metric. That is the largest scale that all values above 0 reach, or
 // that some value exceeds a hundredfold.
 func scaleFor(m measure.Metric, values []float64) scale {
-	isCompared := m.Name == "estimate" || m.Name == "true_value"
-	isPrecise := isCompared || (m.Base() == "estimate" && m.Name != "estimate_sd")
-	if isPrecise {
-		return scale{factor: 1, isPrecise: true, isCompared: isCompared}
+	if m.IsPrecise {
+		return scale{factor: 1, isPrecise: true, isCompared: !m.IsStatistic()}
 	}
 
 	chosen := scale{factor: 1}
@@ -97,7 +96,9 @@ func (c scale) convert(s Stat) Stat {
 // meanText writes the mean of a metric at a point in the scale, with its interval.
 func (c scale) meanText(p Summary, metric string) string {
 	s := p.Metrics[metric]
-	if metric == "true_value" && s != nil { // its interval is about the input, and would take the space of a result
+
+	// The interval of a reference is about the input, and would take the space of a result.
+	if s != nil && isReference(scenario.MetricNamed(metric)) {
 		s = s.withoutInterval()
 	}
 	return c.statText(s)

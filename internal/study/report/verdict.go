@@ -6,15 +6,11 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
+	"gossip/internal/model/measure"
 	"gossip/internal/study/incident"
 )
 
 // This file writes who believed that live members were dead.
-
-// incidentMetrics names the metrics of an incident, most important first.
-func incidentMetrics() []string {
-	return []string{"pool_deaths", "private_deaths", "still_dead", "t_recover", "failed_probes"}
-}
 
 // incidentOf sums up the runs of a point.
 func (r *Report) incidentOf(p Summary) incident.Summary {
@@ -38,10 +34,8 @@ func (r *Report) verdict(p Summary) []string {
 // writeVerdicts writes the verdict of an incident, and of each point at which live members were listed as dead. Like
 // the timeline, it is only for sweeps of up to maxPanels points.
 func (r *Report) writeVerdicts(page text.Page, shown []string) {
-	isAboutDeaths := func(name string) bool {
-		return strings.HasPrefix(name, "false_") || slices.Contains(incidentMetrics(), name)
-	}
-	showsDeaths := slices.ContainsFunc(shown, isAboutDeaths) || r.Points[0].Setup.Request.Listings
+	hasDeathMetric := hasFamily(shown, measure.Suspicions, measure.FalseDeaths, measure.Incidents)
+	showsDeaths := hasDeathMetric || r.Points[0].Setup.Request.Listings
 	if !showsDeaths || len(r.Points) > maxPanels {
 		return
 	}

@@ -12,30 +12,13 @@ import (
 
 // This file says which rows of --per real processes can give. Package realrun measures them.
 
-// countsOfPackets names the metrics that real nodes compute from their counters of sent packets.
-var countsOfPackets = []string{
-	"traffic", "sent_bytes", "messages", "payload_messages", "control_messages", "payload_bytes", "control_bytes",
-}
-
-// statusValues names the other metrics that follow from the status of the nodes at one moment. So do the metrics of
-// protocols and memberships.
-var statusValues = []string{
-	"estimate", "true_value", "relative_error", "rank_error", "test_error", "test_error_max", "view_accuracy",
-}
-
-// IsPolled reports whether a real run gets the curve of a metric by asking the nodes again and again.
-func IsPolled(m measure.Metric) bool {
-	isInStatus := slices.Contains(statusValues, m.Base()) || m.Owner() != ""
-	return isInStatus || m.IsOfGraph() || slices.Contains(countsOfPackets, m.Name)
-}
-
 const simulateHint = "use gossip simulate, which takes the file with --scenario"
 
 func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }
 
 // minTick returns the value of measure.Request.MinTick for a request to the runs of a point.
 func (w *Sweep) minTick(p Point, q measure.Request) time.Duration {
-	isPolled := w.isReal() && slices.ContainsFunc(q.RowMetrics(measure.PerTime), IsPolled)
+	isPolled := w.isReal() && slices.ContainsFunc(q.RowMetrics(measure.PerTime), measure.Metric.IsPolled)
 	if !isPolled || p.Learns() { // the results of learning have the test error of single cycles
 		return 0
 	}
@@ -80,13 +63,13 @@ func (w *Sweep) whyNotReal(m measure.Metric, per measure.Per) string {
 
 // whyNotReal is Sweep.whyNotReal for one point.
 func (p Point) whyNotReal(m measure.Metric, per measure.Per) string {
-	isCount := slices.Contains(countsOfPackets, m.Base())
-	isCoverage := m.Name == "coverage" || m.Name == "residue"
+	isCount := m.Real == measure.FromCounters
+	isCoverage := m.Real == measure.FromDeliveries
 
 	switch {
 	case m.IsSimulatedOnly():
 		return "real nodes do not record it"
-	case per == measure.PerRun, m.Owner() != "":
+	case per == measure.PerRun:
 		return ""
 	case per == measure.PerMessage && isCount:
 		return "a real node counts the packets that it sends only for all messages together"
@@ -94,7 +77,7 @@ func (p Point) whyNotReal(m measure.Metric, per measure.Per) string {
 		return "a real node that is down or paused cannot report its packets"
 	case per == measure.PerTime && isCoverage && p.hasChange(erasesDeliveries):
 		return "a real node that crashes or restarts during the run loses the times of its deliveries"
-	case per == measure.PerTime && !isCoverage && !IsPolled(m):
+	case per == measure.PerTime && m.Real == measure.AtEnd:
 		return "it is computed from real nodes only at the end of a run"
 	}
 	return ""

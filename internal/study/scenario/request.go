@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -173,9 +172,9 @@ func (w *Sweep) listingMetrics() (metrics []measure.Metric) {
 
 	for _, m := range w.RowMetrics {
 		switch {
-		case m.Name == "t" || m.Name == "hop":
+		case m.IsOfDeliveries():
 			metrics = append(metrics, MetricNamed("coverage"))
-		case m.Name == "estimate" || m.Name == "view_accuracy" || m.Owner() != "":
+		case m.WhyNodeLacks != "":
 			metrics = append(metrics, MetricNamed("load"))
 		}
 	}
@@ -253,7 +252,7 @@ func (w *Sweep) noRowsError(m measure.Metric) error {
 		hint = "these runs have " + text.And(possible)
 	case m.HasNeed(settings.Spreading) && m.Unit == "time":
 		hint = "use coverage, or --per message"
-	case strings.HasPrefix(m.Name, "detect_"):
+	case m.Family == measure.DetectionTimes:
 		hint = "use view_accuracy"
 	}
 	return problem.Usagef("--per %s: %s %s", per, m.Name, reason).WithHint(hint)

@@ -1,6 +1,7 @@
 package recording
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -108,10 +109,7 @@ func (r *Recording) addCurves(metrics []measure.Metric, series measure.Series) {
 	}
 
 	for _, m := range metrics {
-		added := curve{Name: m.Name, Unit: m.Unit, Chart: m.Base()}
-		if m.Name == "true_value" {
-			added.Chart = "estimate"
-		}
+		added := curve{Name: m.Name, Unit: m.Unit, Chart: cmp.Or(m.ReferenceOf, m.Base())}
 		if m.IsTotal() {
 			added.Unit += "/" + timeUnit
 		}

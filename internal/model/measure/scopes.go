@@ -10,28 +10,47 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// scope says which runs have a metric.
-type scope struct {
-	needs, wants    []*settings.Need // the conditions of the metric; see Metric.Needs and Metric.Wants
-	isSimulatedOnly bool             // real processes do not measure the metric
+// A Group has the metrics of one kind of run. The help has a section for each.
+type Group struct {
+	Title string
+	name  string // a short name, which precedes a definition where the title is not shown; may be empty
 }
 
-// The scopes of the built-in metrics.
+// Groups returns the groups in the order of the help. The metrics of observers belong to none.
+func Groups() []Group {
+	return []Group{
+		spreading.group, aggregation.group, training.group, always.group, ofGraph.group, membership.group,
+		sharedState.group, ofPlugin.group,
+	}
+}
+
+// scope says which runs have a metric.
+type scope struct {
+	group        Group
+	needs, wants []*settings.Need // the conditions of the metric; see Metric.Needs and Metric.Wants
+}
+
+// The scopes of whole groups.
 var (
-	always    = &scope{}
 	spreading = &scope{
+		group: Group{Title: "Protocols that spread messages"},
 		needs: []*settings.Need{settings.Spreading, settings.MessagesOrWrites},
 		wants: []*settings.Need{settings.Messages},
 	}
-	aggregation  = always.with(settings.Aggregation)
-	training     = always.with(settings.Learning)
-	membership   = always.with(settings.Membership)
+	aggregation = newScope("aggregation", "Protocols that compute a mean or a median").with(settings.Aggregation)
+	training    = newScope("learning", "Protocols that train a model").with(settings.Learning)
+	always      = newScope("", "All protocols")
+	ofGraph     = newScope("graph", "The graph of the live nodes and their peers, at the end of any run")
+	membership  = newScope("membership", "Runs with a membership other than static").with(settings.Membership)
+	sharedState = newScope("shared state", "Runs that write shared state").with(settings.Writes)
+	ofPlugin    = newScope("", "Single protocols and memberships")
+	ofObserver  = &scope{}
+)
+
+// The narrower scopes that several metrics have.
+var (
 	verdicts     = membership.with(listingMembers)
-	crashes      = &scope{needs: verdicts.needs, wants: []*settings.Need{settings.Crash}}
-	ofGraph      = &scope{}
-	observed     = always.simulated() // the scope of the metrics of users' observers
-	ofOverlay    = always.with(settings.Membership)
-	sharedState  = always.with(settings.Writes)
+	crashes      = &scope{group: verdicts.group, needs: verdicts.needs, wants: []*settings.Need{settings.Crash}}
 	bytesCounted = always.with(&settings.Need{
 		Holds: func(n *settings.Network) bool { return !n.Protocol.Info().Aggregates() || n.Nodes < SkipBytesFrom },
 		Error: func(what string, n *settings.Network) error {
@@ -43,13 +62,13 @@ var (
 
 // countingRounds is the scope of the metric rounds. Its first need gives the right hint to a user who asks how many
 // rounds a message takes.
-var countingRounds = always.with(&settings.Need{
+var countingRounds = scope{group: aggregation.group}.with(&settings.Need{
 	Holds: func(n *settings.Network) bool { return !n.Protocol.Info().SpreadsMessages() },
 	Error: func(what string, _ *settings.Network) error {
 		return problem.Usagef("%s counts the rounds of an aggregation", what).
 			WithHint("for the rounds that a message takes, use t_100 or t_last with --synchronous")
 	},
-}).with(settings.Aggregation).simulated()
+}).with(settings.Aggregation)
 
 // listingMembers is the condition that the membership says more about other nodes than which of them are peers.
 var listingMembers = &settings.Need{
@@ -77,15 +96,11 @@ var (
 	ofMedian = statisticNeed(gossip.Median)
 )
 
+func newScope(name, title string) *scope { return &scope{group: Group{Title: title, name: name}} }
+
 // with returns a copy of the scope that has one more need.
 func (s scope) with(need *settings.Need) *scope {
 	s.needs = append(slices.Clip(s.needs), need)
-	return &s
-}
-
-// simulated returns a copy of the scope that is limited to simulated runs.
-func (s scope) simulated() *scope {
-	s.isSimulatedOnly = true
 	return &s
 }
 
@@ -100,10 +115,13 @@ func statisticNeed(statistic gossip.Statistic) *settings.Need {
 	}
 }
 
+// Group returns the group of the metric.
+func (m Metric) Group() Group { return cmp.Or(m.scope, always).group }
+
 // Needs returns the conditions that a run must meet to have the metric. Otherwise, asking for the metric is an error.
 func (m Metric) Needs() []*settings.Need {
-	if m.scope != nil {
-		return m.scope.needs
+	if m.Family != Declared {
+		return cmp.Or(m.scope, always).needs
 	}
 
 	// The metric belongs to a protocol or a membership, which the run must use.
@@ -114,7 +132,7 @@ func (m Metric) Needs() []*settings.Need {
 				WithHint("omit it, or add --" + m.Owner())
 		},
 	}
-	if m.IsAmong(liarMetrics()) {
+	if m.isOfLiars {
 		return []*settings.Need{settings.Liars, usesOwner}
 	}
 	return []*settings.Need{usesOwner}
@@ -125,9 +143,6 @@ func (m Metric) Wants() []*settings.Need { return cmp.Or(m.scope, always).wants 
 
 // HasNeed reports whether a condition is among the needs of the metric.
 func (m Metric) HasNeed(need *settings.Need) bool { return slices.Contains(m.Needs(), need) }
-
-// IsSimulatedOnly reports whether real processes never measure the metric.
-func (m Metric) IsSimulatedOnly() bool { return cmp.Or(m.scope, always).isSimulatedOnly }
 
 // SkipBytesFrom is a number of nodes. In a network of this size or larger, the bytes of aggregation packets are not
 // counted, because formatting the numbers in these packets would take longer than everything else.
