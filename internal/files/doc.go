@@ -1,7 +1,7 @@
 // Package files groups the readers of users' files.
 //
-//	textfile   encodings, line ends and nesting limits; escaping of CSV cells that look like formulas
-//	table      what graphs, latency matrices and data sets share: gzip, separators, titles, cells and numbers
+//	textfile   gzip, encodings, line ends and nesting limits; escaping of CSV cells that look like formulas
+//	table      what graphs, latency matrices and data sets share: separators, titles, cells and numbers
 //	graphfile  the file formats of graphs
 //	datafile   the data set of --data
 //	nodename   the names of nodes in a graph file: resolving them in arguments, and showing them safely

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"gossip/internal/files/textfile"
 )
 
 // detect recognizes the format by the beginning of the text, or else by the extension of the path. It returns "" for
@@ -82,6 +84,6 @@ func formatOfExtension(path string) Format {
 
 // extension returns the extension of a path in lower case, ignoring a final ".gz".
 func extension(path string) string {
-	path = strings.TrimSuffix(strings.ToLower(path), ".gz")
+	path = strings.TrimSuffix(strings.ToLower(path), textfile.GzipSuffix)
 	return filepath.Ext(path)
 }

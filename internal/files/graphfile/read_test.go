@@ -3,7 +3,6 @@ package graphfile
 import (
 	"bytes"
 	"compress/gzip"
-	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -16,7 +15,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
-	"gossip/internal/files/table"
+	"gossip/internal/base/problem"
 )
 
 // graphText writes the edges and then the nodes without any, by their names or else their IDs. A value follows
@@ -74,9 +73,7 @@ func checkRefusals(t *testing.T, opts Options, cases map[string]refusalCase) {
 			_, err := Read(strings.NewReader(test.text), "", opts)
 			require.ErrorContains(t, err, test.err)
 			if test.hint != "" {
-				hinted, ok := errors.AsType[*table.HintedError](err)
-				require.True(t, ok)
-				assert.Contains(t, hinted.Hint(), test.hint)
+				assert.Contains(t, problem.HintOf(err), test.hint)
 			}
 		})
 	}
