@@ -8,7 +8,7 @@
 //
 // First it parses each line on its own:
 //
-//   - content.go unpacks gzip, file.go reads the lines within limits, and batch.go parses them on all cores.
+//   - file.go reads the lines within limits, and batch.go parses them on all cores.
 //   - envelope.go removes what tools have put around a message. It uses fields.go for JSON and logfmt, and stamp.go for
 //     times.
 //   - message.go has the wording of the messages, and the signs of each product.

@@ -40,20 +40,30 @@ type fileReader struct {
 
 // readContent reads a file that is open.
 func (r *reader) readContent(ctx context.Context, file string, source io.Reader) error {
+	readUntilCanceled := func(p []byte) (int, error) {
+		if err := ctx.Err(); err != nil {
+			return 0, err
+		}
+		return source.Read(p)
+	}
+
 	f := fileReader{reader: r, file: file, byWords: map[string]*stream{}, byOrigin: map[string]*stream{}}
-	content, err := unpack(ctx, source)
+	content, err := textfile.Decompress(readerFunc(readUntilCanceled))
 	if err == nil {
 		err = f.readLines(content)
 	}
 
 	var pathError *fs.PathError
+	compression, isOfCompression := errors.AsType[*textfile.CompressionError](err)
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case errors.Is(err, problem.Invalid):
-		return problem.Wrap(err, "cannot read %s", text.Printable(file))
+	case errors.Is(err, problem.Invalid), isOfCompression && compression.ExceedsLimit:
+		return problem.Wrap(problem.AsUsage(err), "cannot read %s", text.Printable(file))
 	case errors.As(err, &pathError):
 		return err
+	case isOfCompression && compression.Unsupported != "":
+		r.notes.add(notGzip, file+" ("+compression.Unsupported+")")
 	case err == errNotText:
 		r.notes.add(notText, file)
 	case err != nil && err != io.EOF:
@@ -63,6 +73,10 @@ func (r *reader) readContent(ctx context.Context, file string, source io.Reader)
 	}
 	return nil
 }
+
+type readerFunc func(p []byte) (int, error)
+
+func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 
 func (f *fileReader) readLines(content io.Reader) error {
 	lines := textfile.NewLines(content, maxLine)
@@ -180,3 +194,6 @@ func (r *reader) checkLimits() error {
 	}
 	return nil
 }
+
+// refusal returns the error for input that exceeds a limit.
+func refusal(reason, hint string) error { return problem.Usagef("%s", reason).WithHint(hint) }

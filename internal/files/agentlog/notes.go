@@ -16,6 +16,7 @@ const (
 	mixedZones
 	damaged
 	unreadable
+	notGzip
 	notText
 	untimed
 	guessed
@@ -33,6 +34,7 @@ var noteTexts = [noteCount]string{
 	mixedZones: "the times in %s have no zone, unlike the others, and are taken as UTC",
 	damaged:    "only a part of %s could be read, because the compressed data is cut off or damaged",
 	unreadable: "could not read %s",
+	notGzip:    "skipped %s: only gzip is read directly, so decompress other formats first",
 	notText: "skipped %s: neither text nor gzip of text; unpack an archive first, " +
 		"and convert a binary journal with journalctl --file",
 	untimed:       "skipped lines without a date and a time in %s; kubectl and docker add these with --timestamps",

@@ -127,7 +127,9 @@ func TestNotes(t *testing.T) {
 		{files{"1": "", "2": "x", "3\x1b": "x", "4": "x", "5": "x"},
 			`found no lines of memberlist in 1, 2, 3\x1b and 2 more,`},
 		{files{"x": "\x7fELF\x00\x00\x01\n"}, "skipped x: neither text nor gzip"},
-		{files{"x": "\x28\xb5\x2f\xfd\x04\x00\x85"}, "skipped x: neither text nor gzip"},
+		{files{"x": "\x28\xb5\x2f\xfd\x04\x00\x85"}, "skipped x (zstd): only gzip is read"},
+		{files{"x": "BZh91AY&SY\x85", "y": "\xfd7zXZ\x00"}, "skipped x (bzip2) and y (xz): only gzip is read"},
+		{files{"x": "PK\x03\x04" + start(1, "b")}, "skipped x (ZIP): only gzip is read"},
 		{files{"x": compressed(archived(suspect(1, "a") + suspect(2, "a")))}, "skipped x: neither text nor gzip"},
 		{files{"x": "LPKSHHRH\x02\x00\x00\x00"}, "skipped x: neither text nor gzip"},
 		{files{"x": "\x00\x00" + start(1, "b") + "cut\x00\x00\n"}, ""},
@@ -198,8 +200,8 @@ func TestRefusals(t *testing.T) {
 		{"-", strings.NewReader(quietAlertmanager), "Alertmanager with --log.level=debug"},
 		{"-", repeating("y\n"), "cannot diagnose: found no lines of memberlist in stdin"},
 		{"-", repeating(strings.Repeat("\x00", 1<<16)), "cannot read stdin: line 1: the line has no end within 64 MiB"},
-		{"-", bomb(suspect(1, "a")), "cannot read stdin: it expands to more than 200 times its size"},
-		{"-", bomb("\n"), "cannot read stdin: it expands to more than 200 times its size"},
+		{"-", bomb(suspect(1, "a")), "cannot read stdin: the gzip data expands by more than the limit of 200 times"},
+		{"-", bomb("\n"), "cannot read stdin: the gzip data expands by more than the limit of 200 times"},
 		{"-", names, "cannot read stdin: the logs name more than 100,000 members"},
 	} {
 		_, err := Read(t.Context(), []string{c.path}, c.stdin)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"gossip/internal/files/textfile"
 )
 
 // A source says where the lines of a stream come from, which may tell their writer.
@@ -111,7 +113,7 @@ func podOf(name string) (pod string, ok bool) {
 // withoutEndings removes the extensions of a file name, and the marks of rotation: consul.log.2.gz,
 // consul.log-20240305, consul-1600000000.log, consul-2024-03-05T16-10-29.193.log and syslog.1.
 func withoutEndings(name string) string {
-	name = strings.TrimSuffix(name, ".gz")
+	name = strings.TrimSuffix(name, textfile.GzipSuffix)
 	for _, extension := range []string{".log", ".txt", ".jsonl", ".ndjson", ".json", ".out", ".err"} {
 		start := strings.LastIndex(name, extension)
 		if start <= 0 {
