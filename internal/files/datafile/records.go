@@ -34,11 +34,20 @@ func readRecords(in io.Reader) (*records, error) {
 		return nil, problem.Usagef("the file is in the ARFF format, which is not read").
 			WithHint("save it as CSV; usually it is enough to keep only the lines below @data")
 	}
+	if libsvmBeginning().MatchString(t.Text()) {
+		return nil, problem.Usagef("the file is in the LIBSVM format, which is not read").
+			WithHint("save it as CSV, with a column for each feature, 0 for an absent value, and the class last")
+	}
 	return &records{t}, nil
 }
 
 // arffBeginning matches the comments and the first declaration of a file in the format of Weka and OpenML.
 var arffBeginning = lazyre.New(`(?i)^(\s*%.*\n)*\s*@relation\s`)
+
+// libsvmBeginning matches the first example with features in the format of LIBSVM and SVMlight, such as
+// "+1 3:0.5 7:1". Comments and examples without features may precede it.
+var libsvmBeginning = lazyre.New(`^([ \t]*([-+]?[\d.]+[ \t]*)?(#.*)?\n)*` +
+	`[ \t]*[-+]?[\d.]+(,\d+)*([ \t]+(\d+|qid):[-+]?[\d.]+([eE][-+]?\d+)?)+[ \t]*(#.*)?(\n|$)`)
 
 // isComment reports whether a line is a comment. A comment begins with one or more #. Then either a space follows, or
 // the line has no separator. So a row of several cells can begin with a cell such as #N/A, #id or ####.
