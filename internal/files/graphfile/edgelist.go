@@ -39,6 +39,7 @@ func (t *textTable) readEdgeList() error {
 	if err := l.planColumns(rows); err != nil {
 		return err
 	}
+	t.ends = l.plan.ends
 
 	// The first records may be a header or counts. Hold them back until the rest of the file shows what they are.
 	held := l.sample[:l.countHeldRecords()]

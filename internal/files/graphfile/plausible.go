@@ -14,8 +14,8 @@ import (
 const convertHint = `convert it to GraphML, or to a list with one edge per line, such as "1 2"`
 
 // checkPlausible refuses a table whose reading is implausible. Almost any text can be read as a table of names, so a
-// reading without errors proves little. readErr is the error of the reading. Foreign syntax and fractions are reported
-// in its place, because they are often its cause.
+// reading without errors proves little. readErr is the error of the reading. Foreign syntax, lists of peers and
+// fractions are reported in its place, because they are often its cause.
 //
 // --graph-format turns the checks off. No hint names that flag, because the wrong graph would then be accepted.
 func (t *textTable) checkPlausible(readErr error) error {
@@ -24,6 +24,7 @@ func (t *textTable) checkPlausible(readErr error) error {
 	}
 	return cmp.Or(
 		t.checkForeign(),
+		t.checkPeerLists(),
 		t.checkFractions(),
 		readErr,
 		t.checkCounts(),

@@ -31,6 +31,7 @@ type textTable struct {
 	doubtfulComment int
 
 	// The reading leaves these findings for checkPlausible.
+	ends          [2]int         // the indexes of the columns of the source and the target
 	fraction      cell           // the first node that is a decimal fraction; empty if there is none
 	contradiction *contradiction // nil unless the file begins with counts that the other lines contradict
 }
@@ -45,7 +46,7 @@ type record struct {
 }
 
 func parseTable(src *source, b *builder) error {
-	t := &textTable{builder: b, lines: table.NewLines(src.Reader)}
+	t := &textTable{builder: b, lines: table.NewLines(src.Reader), ends: [2]int{0, 1}}
 	err := t.read()
 	return t.checkPlausible(err)
 }
