@@ -19,7 +19,7 @@ type grid struct {
 }
 
 // readGrid reads a table that has the form of a matrix. If both its rows and its columns have labels, then the rows may
-// be in another order than the columns, and some rows may be missing.
+// be in another order than the columns, and some rows or columns may be missing.
 func readGrid(lines []table.Row, format timeFormat) (*Matrix, error) {
 	g, err := newGrid(lines)
 	if err != nil {
@@ -273,16 +273,47 @@ func (g *grid) emptyMatrix() (m *Matrix, rowAt, columnAt []int32, err error) {
 	}
 	rowAt, columnAt = m.indexesOf(rows), m.indexesOf(columns)
 
-	// A row without a matching column is an error, except in a triangle without its diagonal. For the places A, B and
-	// C, such a triangle may have the rows B and C, and the columns A and B.
-	isTriangle := isShiftedByOne(rowAt, columnAt)
-	for i, row := range rowAt {
-		if !isTriangle && !slices.Contains(columnAt, row) {
-			return nil, nil, nil, fmt.Errorf("line %d: the row %s has no column; the columns are %s",
-				g.body[i].Line, quoted(rows[i]), someLabels(columns))
-		}
+	// The labels differ by design in a triangle without its diagonal. For the places A, B and C, such a triangle may
+	// have the rows B and C, and the columns A and B.
+	if !isShiftedByOne(rowAt, columnAt) {
+		m.remarks, err = g.matchLabels(rows, columns)
 	}
-	return m, rowAt, columnAt, nil
+	return m, rowAt, columnAt, err
+}
+
+// matchLabels returns remarks on the places that have only a row or only a column, because their labels may be
+// mistyped. It refuses a table whose rows and columns are mostly different places.
+func (g *grid) matchLabels(rows, columns []string) (remarks []string, _ error) {
+	onlyRows := labelsWithout(rows, columns)
+	if !mostLabelsMatch(rows, columns) {
+		line := g.body[slices.Index(rows, onlyRows[0])].Line
+		return nil, table.Hinted("give the rows and the columns the same labels, or write a list with the header "+
+			"from,to,time", "line %d: the row %s has no column; the columns are %s", line, quoted(onlyRows[0]),
+			someLabels(columns))
+	}
+
+	if len(onlyRows) > 0 {
+		remarks = append(remarks, "found a row but no column for "+someLabels(onlyRows))
+	}
+	if onlyColumns := labelsWithout(columns, rows); len(onlyColumns) > 0 {
+		remarks = append(remarks, "found a column but no row for "+someLabels(onlyColumns))
+	}
+	return remarks, nil
+}
+
+// mostLabelsMatch reports whether more than half of the labels of the shorter side are on the other side too.
+func mostLabelsMatch(rows, columns []string) bool {
+	matches := len(columns) - len(labelsWithout(columns, rows))
+	return 2*matches > min(len(rows), len(columns))
+}
+
+// labelsWithout returns the labels that are not among the others.
+func labelsWithout(labels, others []string) []string {
+	isOther := make(map[string]bool)
+	for _, label := range others {
+		isOther[labelKey(label)] = true
+	}
+	return slices.DeleteFunc(slices.Clone(labels), func(label string) bool { return isOther[labelKey(label)] })
 }
 
 // isShiftedByOne reports whether one list equals the other shifted by one position, such as 1, 2, 3 and 0, 1, 2.

@@ -18,6 +18,10 @@ func hasListHeader(first table.Row) bool {
 // isList returns true if a table is a list, and false if it is a matrix. It returns an error if the table could be
 // either. A list with more than three columns is an error too: findListColumns has not found its columns.
 func isList(lines []table.Row) (bool, error) {
+	if headerNamesRows(lines) {
+		return false, nil
+	}
+
 	header := lines[0].Cells
 	last := lines[len(lines)-1].Cells
 	if len(header) > 3 && looksLikeWideList(lines) {
@@ -33,6 +37,17 @@ func isList(lines []table.Row) (bool, error) {
 		return true, nil
 	}
 	return isShortList(lines)
+}
+
+// headerNamesRows reports whether the first line has the names with which other lines begin, and times are below them.
+// Such a table is a matrix, even if it has many more rows than columns.
+func headerNamesRows(lines []table.Row) bool {
+	columns, body := lines[0].Cells[1:], lines[1:]
+	hasSecondName := func(l table.Row) bool { return isLabel(l.Cell(1)) }
+	if len(columns) < 2 || slices.ContainsFunc(columns, isTime) || slices.ContainsFunc(body, hasSecondName) {
+		return false
+	}
+	return mostLabelsMatch(firstColumn(body), columns)
 }
 
 // looksLikeWideList reports whether a table with more than three columns is a list.

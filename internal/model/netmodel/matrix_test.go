@@ -109,6 +109,24 @@ func TestAListMayHaveMoreLinesThanAMatrix(t *testing.T) {
 	assert.Equal(t, 40*ms, m.times[places-2][places-1])
 }
 
+func TestAPlaceMayLackItsRowOrItsColumn(t *testing.T) {
+	const noColumn, noRow = "found a row but no column for ", "found a column but no row for "
+	for name, tc := range map[string]struct{ content, want, remarks string }{
+		"no column": {",a,b\na,,1\nb,2,\nc,3,4\n", "a|b|c: - 1 - / 2 - - / 3 4 -", noColumn + `"c"`},
+		"no row":    {",a,b,c\na,,1,2\nb,3,,4\n", "a|b|c: - 1 2 / 3 - 4 / - - -", noRow + `"c"`},
+		"both": {"Source,a,b,d\na,,1,2\nc,3,4,5\nb,6,,7\n", "a|c|b|d: - - 1 2 / 3 - 4 5 / 6 - - 7 / - - - -",
+			noColumn + `"c"; ` + noRow + `"d"`},
+		"as long as a list": {",a,b\na,,1\nb,2,\nc,3,4\nd,5,6\n", "a|b|c|d: - 1 - - / 2 - - - / 3 4 - - / 5 6 - -",
+			noColumn + `"c" and "d"`},
+		"a triangle": {",b,c\na,1,2\nb,,3\n", "a|b|c: - 1 2 / - - 3 / - - -", ""},
+	} {
+		m, err := ReadMatrix(strings.NewReader(tc.content), 0, Columns{})
+		require.NoError(t, err, name)
+		assert.Equal(t, tc.want, show(m), name)
+		assert.Equal(t, tc.remarks, strings.Join(m.remarks, "; "), name)
+	}
+}
+
 func TestAMatrixMayBeCompressed(t *testing.T) {
 	var file bytes.Buffer
 	zip := gzip.NewWriter(&file)
