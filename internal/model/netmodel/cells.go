@@ -80,7 +80,7 @@ func isComment(text string) bool {
 func joinUnits(cells []string) (joined []string) {
 	for _, cell := range cells {
 		last := len(joined) - 1
-		if last >= 0 && isUnit(cell) && isNumber(joined[last]) {
+		if last >= 0 && table.IsUnit(cell) && isNumber(joined[last]) {
 			joined[last] += cell
 		} else {
 			joined = append(joined, cell)
@@ -103,25 +103,6 @@ func checkSize(lines, width, cells int) error {
 	return nil
 }
 
-// unitOf returns the length of a unit of time, or 0 if the word is not such a unit.
-func unitOf(word string) time.Duration {
-	switch strings.ToLower(word) {
-	case "s", "sec", "secs", "second", "seconds":
-		return time.Second
-	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
-		return time.Millisecond
-	// The two spellings of µs begin with the micro sign and with the Greek letter mu.
-	case "us", "µs", "μs", "usec", "usecs", "µsec", "micros", "microsecond", "microseconds":
-		return time.Microsecond
-	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
-		return time.Nanosecond
-	}
-	return 0
-}
-
-// isUnit reports whether a word after a number is its unit. A word with capitals, such as US, is more likely a label.
-func isUnit(word string) bool { return unitOf(word) > 0 && word == strings.ToLower(word) }
-
 // isNumber reports whether a word is a number without a unit.
 func isNumber(word string) bool {
 	_, unit, ok := splitTime(word)
@@ -133,7 +114,7 @@ func splitTime(cell string) (x float64, unit time.Duration, ok bool) {
 	end := strings.LastIndexAny(cell, "0123456789.") + 1
 	number, unitText := cell[:end], strings.TrimSpace(cell[end:])
 	x, ok = table.ParseNumber(number)
-	unit = unitOf(unitText)
+	unit = table.UnitOf(unitText)
 	return x, unit, ok && (unit > 0 || unitText == "")
 }
 
@@ -198,13 +179,13 @@ func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 		if slices.Contains([]string{"km", "mi", "miles", "distance", "minutes", "hours", "hops"}, last) {
 			return f, fmt.Errorf("the header says %s, but the times must be in s, ms, us or ns", quoted(title))
 		}
-		f.unit = unitOf(last)
+		f.unit = table.UnitOf(last)
 	}
 
 	for word := range strings.FieldsSeq(strings.Join(f.preamble, " ")) {
 		word = strings.Trim(word, `()[].,;:"`)
-		if isUnit(word) && word != "second" { // "second" may be an ordinal number
-			f.unit = cmp.Or(f.unit, unitOf(word))
+		if table.IsUnit(word) && word != "second" { // "second" may be an ordinal number
+			f.unit = cmp.Or(f.unit, table.UnitOf(word))
 		}
 	}
 

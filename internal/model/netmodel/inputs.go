@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/param"
+	"gossip/internal/files/table"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
@@ -87,10 +88,10 @@ func (in *Inputs) Rows() []settings.Row {
 }
 
 func parseUnit(word string) (time.Duration, error) {
-	if unitOf(word) == 0 {
+	if table.UnitOf(word) == 0 {
 		return 0, errors.New("it must be s, ms, us or ns")
 	}
-	return unitOf(word), nil
+	return table.UnitOf(word), nil
 }
 
 func formatUnit(unit time.Duration) string {
