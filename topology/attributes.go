@@ -9,6 +9,7 @@ import (
 // edge has no value. The graph must store its edges, which a complete graph such as [Full] does not.
 func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
 	valued := *g
+	valued.valueUnits = valueUnits{}
 	valued.value = make([]float64, len(g.adj))
 	for i := range g.n {
 		for at := g.first[i]; at < g.first[i+1]; at++ {
@@ -26,6 +27,7 @@ func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
 // must have a value in both directions or in neither.
 func (g *Graph) WithDirectedEdgeValues(value func(from, to int) float64) *Graph {
 	valued := *g
+	valued.valueUnits = valueUnits{}
 	valued.value = make([]float64, len(g.adj))
 	for i := range g.n {
 		for at := g.first[i]; at < g.first[i+1]; at++ {
@@ -60,8 +62,8 @@ func (g *Graph) HasDirectedEdgeValues() bool {
 func (g *Graph) HasEdgeValues() bool { return g.value != nil }
 
 // EdgeValue returns the value of the edge from the node with index i to its k-th neighbor, and whether the edge has
-// a value. The value is the number that the graph file gives to the edge. Unlike a weight, it may be 0 or negative,
-// and it may differ between the two directions of the edge.
+// a value. The value is the number that the graph file gives to the edge, converted to milliseconds if the file names
+// a unit of time. Unlike a weight, it may be 0 or negative, and it may differ between the two directions of the edge.
 func (g *Graph) EdgeValue(i, k int) (float64, bool) {
 	if g.value == nil {
 		return 0, false

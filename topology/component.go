@@ -57,6 +57,7 @@ func (g *Graph) component(kept []int) *Graph {
 
 	c.positions = elementsAt(g.positions, kept)
 	c.value = rowsAt(g, g.value, kept)
+	c.valueUnits = g.valueUnits
 	c.file = FileInfo{
 		IDs:     elementsAt(g.file.IDs, kept),
 		Names:   elementsAt(g.file.Names, kept),

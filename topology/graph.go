@@ -9,6 +9,8 @@ import (
 	"gonum.org/v1/gonum/graph"
 	"gonum.org/v1/gonum/graph/iterator"
 	"gonum.org/v1/gonum/graph/simple"
+
+	"gossip/internal/files/graphfile"
 )
 
 // A Graph is a simple, undirected graph: it has no loops and no double edges. It never changes.
@@ -36,6 +38,8 @@ type Graph struct {
 	value     []float64  // the edge values (see EdgeValue), parallel to adj; nil if no edge has a value
 	positions []Position // the node positions, by node index; nil if no node has a position
 
+	valueUnits // how the graph file has written the edge values
+
 	direction []direction // which end opened each link (see Dialer), parallel to adj; nil if unknown
 
 	// unusableWeights holds the weights from the file, parallel to adj, if at least one of them is out of range (see
@@ -51,6 +55,9 @@ type Graph struct {
 	// hasGuessedColumns says that the nodes may be in other columns of the file than those that were read.
 	hasGuessedColumns bool
 }
+
+// valueUnits gives the embedded field a name that is not exported.
+type valueUnits = graphfile.SealedUnits
 
 var _ graph.Undirected = (*Graph)(nil)
 

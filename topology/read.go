@@ -142,6 +142,7 @@ func fromFile(file *graphfile.Graph) *Graph {
 	}
 
 	g.value = g.toRows(file.Edges, file.Values, file.Reverse)
+	g.valueUnits = file.Units
 
 	// If the weights are the values, the parser returns one slice for both, and the graph shares one slice too.
 	areSameSlice := file.Weights != nil && file.Values != nil && &file.Weights[0] == &file.Values[0]

@@ -265,7 +265,7 @@ func TestLengthsAreNotLatencies(t *testing.T) {
 			`took the numbers of the edges from "distance_ms"`},
 	})
 	checkGraphs(t, Options{EdgeColumn: "km"}, map[string]graphCase{
-		"chosen": {"1 2 {'km': 7}\n", "1-2:7", `--latency edges takes "km" as a time, although it names a length`},
+		"chosen": {"1 2 {'km': 7}\n", "1-2:7", ""},
 	})
 }
 

@@ -145,11 +145,15 @@ func (h *header) confirm(rows []record) {
 		if !isWordAboveNumbers {
 			continue
 		}
-		if !recursAsNode || slices.Contains(valueNames(), plainTitle(title)) {
+		if !recursAsNode || isTitleOfNumbers(table.ParseTitle(title)) {
 			h.certain = true
 			return
 		}
 	}
+}
+
+func isTitleOfNumbers(title table.Title) bool {
+	return valueRank(title) >= 0 || title.NamesOtherQuantity()
 }
 
 // columnHas reports whether some field of a column passes a test.
@@ -252,7 +256,7 @@ func (p *columnPlan) planOtherColumns(numbers *edgeNumbers, line int) (remark st
 		end, name := nodeAttribute(title)
 		switch {
 		case i == chosen:
-			p.numbers = append(p.numbers, numberField{i, numbers.named(weightName, title)})
+			p.numbers = append(p.numbers, numberField{i, numbers.weights(title)})
 		case i == p.ends[0], i == p.ends[1], title == "": // skip the nodes, and any column without a title
 		case name != "": // a title such as source_label
 			p.attributes = append(p.attributes, attributeField{index: i, end: end, name: name})

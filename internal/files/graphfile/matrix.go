@@ -14,6 +14,7 @@ type matrixShape struct {
 	titleRows    int      // 1 if the first row has the titles of the columns, else 0
 	labelColumns int      // 1 if the first column has the labels of the rows, else 0
 	titles       []string // the titles of the columns of numbers; nil if there are none
+	corner       string   // the cell to the left of the titles; "" if there is none
 	size         int      // the number of columns of numbers
 }
 
@@ -46,6 +47,7 @@ func (t *textTable) matrixShape() (m matrixShape) {
 	// Drop the corner from the titles, unless the file omits the corner, as R does.
 	omitsCorner := first[0] == second[0] || width > len(first)
 	if m.titles != nil && m.labelColumns == 1 && !omitsCorner {
+		m.corner = first[0]
 		m.titles = first[1:]
 	}
 	m.size = max(width-m.labelColumns, len(m.titles))
@@ -125,6 +127,7 @@ func (t *textTable) isBinaryMatrix() bool {
 // readMatrix reads an adjacency matrix.
 func (t *textTable) readMatrix() error {
 	m := t.matrixShape()
+	t.numbers.corner = m.corner
 	columns, err := t.matrixColumns(m)
 	if err != nil {
 		return table.AtLine(t.sample[0].line, err)

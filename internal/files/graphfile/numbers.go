@@ -1,6 +1,7 @@
 package graphfile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -9,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 )
@@ -17,10 +17,22 @@ import (
 // weightName is the name of the attribute that gives the edges their weights.
 const weightName = "weight"
 
-// valueNames lists the attributes that can become Graph.Values, in order of preference. A length qualifies only if
-// its title has a unit of time, as in distance_ms; see isLength.
-func valueNames() []string {
-	return []string{"latency", "delay", "rtt", weightName, "value", "cost", "distance", "dist", "length"}
+// valueRank orders the attributes that can become Graph.Values, from 0 for the most preferred. It returns -1 for any
+// other attribute. A length qualifies only if its title has a unit of time, as in distance_ms.
+func valueRank(title table.Title) int {
+	const otherLatency = "*" // This stands for titles such as rtt_avg.
+	names := []string{
+		"latency", "delay", "rtt", otherLatency, weightName, "value", "cost", "distance", "dist", "length",
+	}
+
+	rank := slices.Index(names, title.Name)
+	switch {
+	case title.NamesOtherQuantity():
+		return -1
+	case rank < 0 && title.Meaning == table.Latency:
+		return slices.Index(names, otherLatency)
+	}
+	return rank
 }
 
 // edgeNumbers collects the attributes of the edges that may become their weights or values. The choice is made only
@@ -30,7 +42,11 @@ type edgeNumbers struct {
 	columns []*column          // the attributes that are kept
 	byTitle map[string]*column // the column of each title seen so far; nil for an attribute that is not kept
 	ignored []string           // the titles of attributes that have numbers but are not kept, for a hint
-	length  string             // the title of an attribute that is not kept because it is a length, for a remark
+	other   table.Title        // the title of an attribute that is not kept because it is no time, for a remark
+
+	preamble []string // the lines above the header, which may name the unit
+	corner   string   // the corner of a matrix, which is the title of its numbers
+	untitled *column  // the column of the numbers without a title; nil until it is needed
 
 	marks     table.Marks
 	line      int  // the number of the line that is being read; 0 unless the file is a table
@@ -39,16 +55,17 @@ type edgeNumbers struct {
 
 // A column holds one attribute of all edges.
 type column struct {
-	name    string    // one of valueNames
-	title   string    // the title as the file spells it
-	numbers []float64 // the number of each edge, or NaN; can be shorter than the list of edges
-	badCell string    // describes the first value that is not a number; if it is set, the column is not used
+	Units
+	isWeight bool
+	numbers  []float64 // the number of each edge in the title's unit, or NaN; can be shorter than the list of edges
+	badCell  string    // describes the first value that is not a number; if it is set, the column is not used
 }
 
 // column returns the column of an attribute, or nil if the attribute is not kept. text is one value of the attribute,
 // which shows whether an ignored attribute has numbers.
 func (n *edgeNumbers) column(title, text string) *column {
 	const maxTitles = 1000 // limits n.byTitle and n.ignored
+	const maxColumns = 32  // limits n.columns, each of which has a number for every edge
 	if n.chosen == NoColumn {
 		return nil
 	}
@@ -57,15 +74,15 @@ func (n *edgeNumbers) column(title, text string) *column {
 		return c
 	}
 
-	name := plainTitle(title)
-	isIdentifier := name == "id" || name == "key"
+	parsed := table.ParseTitle(strings.Clone(title))
+	isIdentifier := parsed.Name == "id" || parsed.Name == "key"
 	switch {
 	case n.chosen != "" && strings.EqualFold(title, n.chosen):
-		c = n.named(weightName, title) // the chosen attribute gives both the weights and the values
-	case n.chosen == "" && isLength(title):
-		n.length = strings.Clone(title)
-	case n.chosen == "" && slices.Contains(valueNames(), name):
-		c = n.named(name, title)
+		c = n.weights(title) // the chosen attribute gives both the weights and the values
+	case n.chosen == "" && (parsed.Meaning == table.Length || parsed.HasOtherUnit):
+		n.other = parsed
+	case n.chosen == "" && valueRank(parsed) >= 0 && len(n.columns) < maxColumns:
+		c = n.titled(parsed, parsed.Name == weightName)
 	case len(n.byTitle) < maxTitles && isPlainNumber(text) && !isIdentifier:
 		n.ignored = append(n.ignored, strings.Clone(title))
 	}
@@ -79,30 +96,34 @@ func (n *edgeNumbers) column(title, text string) *column {
 	return c
 }
 
-// plainTitle returns "latency" for titles such as "Latency (ms)" and "latency_ms".
-func plainTitle(title string) string {
-	title = strings.TrimRight(strings.ToLower(title), ")].")
-	return strings.Trim(strings.TrimSuffix(title, "ms"), " _-.([")
-}
-
 // positional returns the column for numbers that have no title, which count as weights. It returns nil if
 // --edge-column is "none", or names another attribute by its title.
 func (n *edgeNumbers) positional() *column {
 	if n.chosen != "" && n.chosen != weightName && !isInteger(n.chosen) {
 		return nil
 	}
-	return n.named(weightName, weightName)
+
+	if n.untitled == nil {
+		n.untitled = n.weights(cmp.Or(n.corner, weightName))
+	}
+	return n.untitled
 }
 
-// named returns the column that has the given name, and adds that column if it is new.
-func (n *edgeNumbers) named(name, title string) *column {
+// weights returns a column that gives the weights, whatever its title says.
+func (n *edgeNumbers) weights(title string) *column {
+	return n.titled(table.ParseTitle(strings.Clone(title)), true)
+}
+
+// titled returns the column that has the name and the unit of a title, and adds that column if it is new.
+func (n *edgeNumbers) titled(title table.Title, isWeight bool) *column {
+	title = title.WithUnitFrom(n.preamble)
 	for _, c := range n.columns {
-		if c.name == name {
+		if c.Title.Name == title.Name && c.Title.UnitOrDefault() == title.UnitOrDefault() {
 			return c
 		}
 	}
 
-	c := &column{name: name, title: strings.Clone(title)}
+	c := &column{Units: Units{Title: title}, isWeight: isWeight}
 	n.columns = append(n.columns, c)
 	return c
 }
@@ -116,7 +137,7 @@ func (n *edgeNumbers) set(c *column, edge int, text string) error {
 
 	x, err := parseNumber(text)
 	switch {
-	case err != nil && c.name == weightName:
+	case err != nil && c.isWeight:
 		return table.Hinted("correct it, choose another column with --edge-column, or add --edge-column none",
 			"%s is not a number, such as 2.5", table.Quote(text))
 	case err != nil:
@@ -127,6 +148,14 @@ func (n *edgeNumbers) set(c *column, edge int, text string) error {
 		c.badCell = place + " has " + table.Quote(text)
 		c.numbers = nil
 		return nil
+	}
+
+	switch {
+	case strings.HasSuffix(strings.TrimSpace(text), "s"):
+		c.HasDurations = true
+		x = convert(x, time.Millisecond, c.Title.UnitOrDefault())
+	case !math.IsNaN(x):
+		c.HasPlainNumbers = true
 	}
 
 	c.numbers = extended(c.numbers, edge+1, math.NaN())
@@ -141,13 +170,11 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		return nil, errNoColumn("--edge-column", n.chosen, n.ignored)
 	}
 
-	slices.SortFunc(n.columns, func(a, b *column) int {
-		return slices.Index(valueNames(), a.name) - slices.Index(valueNames(), b.name)
-	})
+	slices.SortStableFunc(n.columns, func(a, b *column) int { return valueRank(a.Title) - valueRank(b.Title) })
 	for _, c := range n.columns {
 		if c.badCell != "" {
-			remarks = append(remarks, fmt.Sprintf("ignored %s, which is not always a number (%s)", table.Quote(c.title),
-				c.badCell))
+			remarks = append(remarks, fmt.Sprintf("ignored %s, which is not always a number (%s)",
+				table.Quote(c.Title.Text), c.badCell))
 		}
 		hasNoNumbers := countNaN(c.numbers) == len(c.numbers) // also true after a bad cell, which empties the column
 		if hasNoNumbers {
@@ -155,23 +182,20 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		}
 
 		c.numbers = extended(c.numbers, edges, math.NaN())
-		isWeight := c.name == weightName
-		if isWeight {
+		if c.isWeight && g.Weights == nil {
 			g.Weights = c.numbers
 		}
-
 		if g.Values == nil { // the most preferred column with numbers gives the values
-			g.Values = c.numbers
-			g.valuesAreWeights = isWeight
-			if !isWeight {
-				remarks = append(remarks, "took the numbers of the edges from "+table.Quote(c.title))
-			}
-			remarks = append(remarks, latencyRemarks(c.title)...)
+			remarks = append(remarks, c.giveValues(g)...)
 		}
 	}
 
-	if g.Values == nil && n.length != "" {
-		remarks = append(remarks, table.Quote(n.length)+" is a length and not a latency")
+	switch {
+	case g.Values != nil:
+	case n.other.Meaning == table.Length:
+		remarks = append(remarks, table.Quote(n.other.Text)+" is a length and not a latency")
+	case n.other.HasOtherUnit:
+		remarks = append(remarks, table.Quote(n.other.Text)+" does not have the unit of a latency")
 	}
 	if remark := n.marks.Remark(); remark != "" {
 		remarks = append(remarks, remark)
@@ -182,32 +206,26 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 	return remarks, nil
 }
 
-var (
-	unitInTitle         = lazyre.New(`(?i)[^\pL\d](s|us|µs|ns)[)\]]?$`)
-	roundTripInTitle    = lazyre.New(`(?i)(^|\PL)(rtt|ping|round.?trip)(\PL|$)`)
-	lengthInTitle       = lazyre.New(`(?i)(^|\PL)(distance|dist|length|km|(kilo)?met(er|re)s|miles)(\PL|$)`)
-	millisecondsInTitle = lazyre.New(`(?i)\PLms\PL*$`)
-)
+// giveValues makes the numbers the values of the graph, in milliseconds, and returns remarks on how they were read.
+func (c *column) giveValues(g *Graph) (remarks []string) {
+	g.Values = c.numbers
+	g.Units = SealedUnits{c.Units}
+	g.valuesAreWeights = c.isWeight
 
-// isLength reports whether a title names a length, such as "distance" or "link_km", and no unit of time.
-func isLength(title string) bool {
-	hasUnitOfTime := millisecondsInTitle().MatchString(title) || unitInTitle().MatchString(title)
-	return lengthInTitle().MatchString(title) && !hasUnitOfTime
-}
+	title := table.Quote(c.Title.Text)
+	if !c.isWeight {
+		remarks = append(remarks, "took the numbers of the edges from "+title)
+	}
 
-// latencyRemarks warns if a title contradicts what --latency edges assumes: one-way latencies in milliseconds.
-func latencyRemarks(title string) (remarks []string) {
-	if match := unitInTitle().FindStringSubmatch(title); match != nil {
-		unit := strings.Replace(strings.ToLower(match[1]), "µ", "u", 1)
-		remark := fmt.Sprintf("--latency edges needs --latency-unit %s for %s", unit, table.Quote(title))
-		remarks = append(remarks, remark)
+	// The weights stay as they are, because converted weights could be out of range.
+	if unit := c.Title.UnitOrDefault(); unit != time.Millisecond {
+		g.Values = inMilliseconds(c.numbers, unit)
+		g.valuesAreWeights = false
+		remarks = append(remarks, "the file gives "+title+" in "+table.UnitName(unit))
 	}
-	if roundTripInTitle().MatchString(title) {
-		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as one way (--rtt-matrix halves "+
-			"round trips)")
-	}
-	if isLength(title) {
-		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as a time, although it names a length")
+
+	if c.Title.IsRoundTrip {
+		remarks = append(remarks, c.Title.OneWayRemark("--latency edges"))
 	}
 	return remarks
 }

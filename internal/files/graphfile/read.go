@@ -102,10 +102,11 @@ type Graph struct {
 	// nil if no edge has a weight.
 	Weights []float64
 
-	// Values holds the number that each edge has for --latency edges, or NaN if the edge has none. The slice is nil if
-	// no edge has such a number. The numbers come from the first attribute of valueNames that the file has. If that
-	// attribute also gives the weights, Values is the same slice as Weights.
+	// Values holds the milliseconds that each edge has for --latency edges, or NaN if the edge has none. The slice is
+	// nil if no edge has such a number. The numbers come from the attribute that valueRank prefers. If that attribute
+	// also gives the weights, and needs no conversion, Values is the same slice as Weights.
 	Values []float64
+	Units  SealedUnits // how the file has written the values
 
 	// Reverse is nil unless some edge has different values in its two directions. Then Reverse holds the values from
 	// b to a, and Values holds the values from a to b. An edge still has only one weight, the smallest that the file
@@ -118,7 +119,7 @@ type Graph struct {
 	// HasGuessedColumns says that only their position chose the columns of the nodes, while others were ignored.
 	HasGuessedColumns bool
 
-	valuesAreWeights bool // the values and the weights come from the same attribute
+	valuesAreWeights bool // the values and the weights are the same numbers
 }
 
 // Read reads a graph. The path may be empty; its extension is used if the content does not show the format.

@@ -129,6 +129,7 @@ func (t *textTable) readPreamble() error {
 	}
 
 	t.splitter.separator = p.Separator
+	t.numbers.preamble = p.Titles
 	if len(p.Titles) > 0 {
 		t.remark("skipped %s above the header", amount(len(p.Titles), "line"))
 	}

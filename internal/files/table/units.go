@@ -23,3 +23,13 @@ func UnitOf(word string) time.Duration {
 
 // IsUnit reports whether a word after a number is its unit. A word with capitals, such as US, is more likely a label.
 func IsUnit(word string) bool { return UnitOf(word) > 0 && word == strings.ToLower(word) }
+
+// UnitName returns s, ms, us or ns, or "" for any other duration.
+func UnitName(unit time.Duration) string {
+	for _, name := range []string{"s", "ms", "us", "ns"} {
+		if UnitOf(name) == unit {
+			return name
+		}
+	}
+	return ""
+}

@@ -1,13 +1,11 @@
 package netmodel
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"gossip/internal/files/table"
 	"gossip/internal/model/link"
@@ -134,6 +132,7 @@ func isLabel(cell string) bool { return !isTime(cell) && !isGapWord(cell) }
 type timeFormat struct {
 	unit     time.Duration // the unit for numbers that are written without one; 0 if it is not known yet
 	preamble []string      // the lines above the header, which may name the unit
+	isChosen bool          // --edge-column has chosen the column of the times
 	marks    *table.Marks  // collects the decimal marks of the numbers
 }
 
@@ -162,33 +161,12 @@ func (f timeFormat) parse(line int, cell string) (time.Duration, error) {
 	return time.Duration(ns), nil
 }
 
-// withUnitOf returns the format with its unit set. title is the cell of the header that describes the times. The unit
-// is the first of these that exists:
-//
-//  1. the unit that the format has already,
-//  2. the unit at the end of the title, as in "rtt (s)", "rtt_us" or "rtt_us_avg",
-//  3. a unit in the lines above the header,
-//  4. milliseconds.
-func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
-	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) })
-	words = slices.DeleteFunc(words, func(word string) bool {
-		return slices.Contains([]string{"avg", "mean", "median", "min", "max"}, word)
-	})
-	if f.unit == 0 && len(words) > 0 {
-		last := words[len(words)-1]
-		if slices.Contains([]string{"km", "mi", "miles", "distance", "minutes", "hours", "hops"}, last) {
-			return f, fmt.Errorf("the header says %s, but the times must be in s, ms, us or ns", quoted(title))
-		}
-		f.unit = table.UnitOf(last)
-	}
+// setTitle reads the cell of the header that describes the times, and returns the format with its unit set.
+func (m *Matrix) setTitle(title string, f timeFormat) (timeFormat, error) {
+	m.title = table.ParseTitle(title).WithUnitFrom(f.preamble)
+	unit, remarks, err := chooseUnit(m.title, f.unit, f.isChosen)
 
-	for word := range strings.FieldsSeq(strings.Join(f.preamble, " ")) {
-		word = strings.Trim(word, `()[].,;:"`)
-		if table.IsUnit(word) && word != "second" { // "second" may be an ordinal number
-			f.unit = cmp.Or(f.unit, table.UnitOf(word))
-		}
-	}
-
-	f.unit = cmp.Or(f.unit, time.Millisecond)
-	return f, nil
+	f.unit = unit
+	m.remarks = append(m.remarks, remarks...)
+	return f, err
 }

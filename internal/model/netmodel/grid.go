@@ -29,7 +29,7 @@ func readGrid(lines []table.Row, format timeFormat) (*Matrix, error) {
 	if err != nil {
 		return nil, err
 	}
-	if format, err = format.withUnitOf(g.corner); err != nil {
+	if format, err = m.setTitle(g.corner, format); err != nil {
 		return nil, err
 	}
 

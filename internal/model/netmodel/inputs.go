@@ -2,12 +2,10 @@ package netmodel
 
 import (
 	"cmp"
-	"errors"
 	"os"
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/core/param"
 	"gossip/internal/files/table"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/link"
@@ -64,7 +62,7 @@ func (in *Inputs) Rows() []settings.Row {
 		{
 			Name:    "latency-unit",
 			Help:    "`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)",
-			Var:     flags.New(&in.unit, 0, "unit", parseUnit, formatUnit),
+			Var:     flags.New(&in.unit, 0, "unit", parseUnit, table.UnitName),
 			Example: "us",
 			For:     commands,
 			In: []settings.Override{
@@ -87,20 +85,6 @@ func (in *Inputs) Rows() []settings.Row {
 	})
 }
 
-func parseUnit(word string) (time.Duration, error) {
-	if table.UnitOf(word) == 0 {
-		return 0, errors.New("it must be s, ms, us or ns")
-	}
-	return table.UnitOf(word), nil
-}
-
-func formatUnit(unit time.Duration) string {
-	if unit == 0 {
-		return ""
-	}
-	return param.FormatDuration(unit)[len("1"):] // "1ms" becomes "ms"
-}
-
 // Setting is a flag that was given, and its value.
 type Setting struct{ Flag, Value string }
 
@@ -111,7 +95,7 @@ func (in *Inputs) Settings() (given []Setting) {
 		{RTTMatrixFlag, in.rttPath},
 		{"node-columns", in.Columns.Places},
 		{"edge-column", in.Columns.Time},
-		{"latency-unit", formatUnit(in.unit)},
+		{"latency-unit", table.UnitName(in.unit)},
 		{"zone-sizes", in.zoneSizes.text},
 	}
 
@@ -241,7 +225,7 @@ func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err err
 		return nil, "", problem.Usagef("--latency edges with a membership needs the routes between all nodes, "+
 			"and is limited to %d nodes", MaxRows).WithHint("use a smaller graph, or a matrix of regions")
 	default: // settings.FromEdges
-		table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond))
+		table, note, err = edgeTable(r.Graph, in.unit)
 		if err == nil && r.HasMembership {
 			table.Longest = max(table.Longest, table.Edges.LongestRoute())
 			note += "; other pairs of nodes take the shortest route along the edges"

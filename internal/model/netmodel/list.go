@@ -12,7 +12,13 @@ import (
 
 // hasListHeader reports whether a line names the columns of a list.
 func hasListHeader(first table.Row) bool {
-	return len(first.Cells) == 3 && timeTitle().MatchString(first.Cells[2])
+	return len(first.Cells) == 3 && resemblesTimeTitle(first.Cells[2])
+}
+
+// resemblesTimeTitle reports whether a cell is a title such as rtt or rtt_count, and so is unlikely to be a place.
+func resemblesTimeTitle(cell string) bool {
+	title := table.ParseTitle(cell)
+	return title.BeginsLikeTime || title.SuggestsTimes()
 }
 
 // isList returns true if a table is a list, and false if it is a matrix. It returns an error if the table could be
@@ -135,7 +141,7 @@ func readList(lines []table.Row, columns listColumns, flags Columns, format time
 // checkThirdColumn refuses a list of three columns whose header has the title of the times in another column.
 func checkThirdColumn(first table.Row) error {
 	hasTitles := isLabel(first.Cells[2])
-	hasMisplacedTimes := slices.ContainsFunc(first.Cells[:2], timeTitle().MatchString) && !hasListHeader(first)
+	hasMisplacedTimes := slices.ContainsFunc(first.Cells[:2], resemblesTimeTitle) && !hasListHeader(first)
 	if hasTitles && hasMisplacedTimes {
 		return table.Hinted(columnsHint, "the times of a list must be in the third column, unless the two others "+
 			"have the titles from and to")
@@ -145,11 +151,6 @@ func checkThirdColumn(first table.Row) error {
 
 // readPairs reads rows of two places and a time. title is the title of the times, which may name their unit.
 func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, error) {
-	format, err := format.withUnitOf(title)
-	if err != nil {
-		return nil, err
-	}
-
 	var places []string
 	for _, l := range lines {
 		if len(l.Cells) != 3 || l.Cells[0] == "" || l.Cells[1] == "" {
@@ -162,6 +163,9 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 		return nil, err
 	}
 
+	if format, err = m.setTitle(title, format); err != nil {
+		return nil, err
+	}
 	return m, m.setMeans(lines, format)
 }
 

@@ -19,18 +19,10 @@ type Columns struct {
 
 func (c Columns) areGiven() bool { return c != Columns{} }
 
-// A list is a table with two places and a time on each line. These patterns match the titles of its columns.
+// A list is a table with two places and a time on each line. These patterns match the titles of the places.
 var (
 	fromTitle = lazyre.New(`(?i)^(from|source|src|origin|sender)(\PL|$)`)
 	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
-	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
-
-	// otherTitle matches a title such as rtt_count, whose column has no latencies even if timeTitle matches too.
-	otherTitle = lazyre.New(`(?i)(^|\PL)(std|(std?|m)?dev|deviation|jitter|counts?|cnt|loss|(time)?stamp)(\PL|$)`)
-
-	// fallbackTitle matches a title that counts only if timeTitle matches no other. A column "time" beside a column
-	// "rtt" has timestamps, ping_sent counts packets, and the extremes say less than the mean.
-	fallbackTitle = lazyre.New(`(?i)^time$|\PL(sent|received|min|max|minimum|maximum)(\PL|$)`)
 )
 
 // listColumns holds the indexes of the columns of a list.
@@ -154,17 +146,23 @@ func findTimes(header table.Row, chosen string) ([]int, error) {
 		return []int{column}, err
 	}
 
-	times := columnsMatching(header.Cells, timeTitle())
-	times = withoutMatching(times, header.Cells, otherTitle())
-	if len(times) > 1 {
-		times = withoutMatching(times, header.Cells, fallbackTitle())
-	}
-	return times, nil
-}
+	var all, preferred []int
+	for column, cell := range header.Cells {
+		title := table.ParseTitle(cell)
+		if !title.SuggestsTimes() {
+			continue
+		}
 
-// withoutMatching removes the columns whose cells in the header match a title.
-func withoutMatching(columns []int, header []string, title *regexp.Regexp) []int {
-	return slices.DeleteFunc(columns, func(column int) bool { return title.MatchString(header[column]) })
+		all = append(all, column)
+		if !title.IsSecondary {
+			preferred = append(preferred, column)
+		}
+	}
+
+	if len(all) > 1 {
+		return preferred, nil
+	}
+	return all, nil
 }
 
 // columnsMatching returns the indexes of the cells of a header that match a title.
@@ -208,10 +206,10 @@ func unknownColumnsError(first table.Row) error {
 		"not say which of its %d columns these are", first.Line, len(first.Cells))
 }
 
-// checkTimeTitle refuses a column of times whose title names something else, unless --edge-column has chosen it.
+// checkTimeTitle refuses a column of times whose title names a statistic, unless --edge-column has chosen it.
 func (c listColumns) checkTimeTitle(first table.Row, given Columns) error {
 	title := first.Cells[c.time]
-	if given.Time != "" || !otherTitle().MatchString(title) {
+	if given.Time != "" || table.ParseTitle(title).Meaning != table.Statistic {
 		return nil
 	}
 	return table.Hinted("use a list with latencies; if the column has them, give it the title rtt or latency",
@@ -236,7 +234,7 @@ func (c listColumns) remark(first table.Row) string {
 	title := first.Cells[c.time]
 	hasTitles := isLabel(title)
 	isPlain := len(first.Cells) == 3 && c == plainColumns()
-	isTitleOfTimes := timeTitle().MatchString(title) && !otherTitle().MatchString(title)
+	isTitleOfTimes := table.ParseTitle(title).SuggestsTimes()
 	if isPlain && (isTitleOfTimes || !hasTitles) {
 		return ""
 	}

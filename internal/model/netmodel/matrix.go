@@ -34,7 +34,8 @@ type Matrix struct {
 	times [][]time.Duration // times[a][b] is the time from place a to place b, or gap
 	rowOf map[string]int32  // the row of each label, by labelKey; made at the first use
 
-	remarks []string // what the user should know about how the file was read
+	title   table.Title // the title of the times
+	remarks []string    // what the user should know about how the file was read
 }
 
 // ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, a list with the
@@ -48,7 +49,7 @@ func ReadMatrix(r io.Reader, unit time.Duration, columns Columns) (*Matrix, erro
 	}
 
 	var m *Matrix
-	format := timeFormat{unit: unit, marks: new(table.Marks)}
+	format := timeFormat{unit: unit, isChosen: columns.Time != "", marks: new(table.Marks)}
 	switch isJSON := jsonBeginning().MatchString(t.Text()); {
 	case isJSON && columns.areGiven():
 		err = table.Hinted("omit --node-columns and --edge-column", "the file is JSON, and has no columns to choose")

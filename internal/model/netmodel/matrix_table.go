@@ -63,7 +63,10 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	if r.HasBetween && gaps == 0 {
 		notes = append(notes, "--latency-between has no effect")
 	}
-	if in.unit == 0 && areMostlyTiny(measured) {
+	if flag == LatencyMatrixFlag && in.Matrix.title.IsRoundTrip {
+		notes = append(notes, in.Matrix.title.OneWayRemark("--"+flag))
+	}
+	if in.unit == 0 && in.Matrix.title.Unit == 0 && areMostlyTiny(measured) {
 		notes = append(notes, "if the numbers are seconds, add --latency-unit s")
 	}
 	return table, path + ": " + strings.Join(notes, "; "), nil
