@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
+	"gossip/internal/files/textfile"
 	"gossip/internal/study/render"
 	"gossip/topology"
 )
@@ -41,7 +42,7 @@ func newGraphFile(path string) (f graphFile, err error) {
 
 	// The file is not a drawing, so it must be an export.
 	var withoutGzip string
-	withoutGzip, f.gzipped = strings.CutSuffix(strings.ToLower(path), ".gz")
+	withoutGzip, f.gzipped = strings.CutSuffix(strings.ToLower(path), textfile.GzipSuffix)
 	if f.export, err = topology.FormatFromPath(withoutGzip); err != nil {
 		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).
 			WithHint("use .svg, .png or .pdf for a plot, or .csv, .tsv, .txt, .dot, .gexf, .gml, .graphml " +

@@ -129,7 +129,7 @@ within a region whose diagonal cell is a gap.
 Asia, and the rest in Sydney and São Paulo. Each run draws the cities by its seed. A packet takes 4 ms plus
 8.15 ms per 1,000 km, which differs from measured times between data centers by 13% in the median.
 
---latency edges takes the number of each edge in the graph file as milliseconds. --latency geo takes the
+--latency edges takes the number of each edge in the graph file, with units as above. --latency geo takes the
 great-circle distance between nodes with a latitude and a longitude, at 200 km per ms. --latency-jitter adds
 a random delay to these and to the times of a matrix.
 
