@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/text"
 	"gossip/internal/files/table"
 )
@@ -285,21 +286,28 @@ func (g *grid) emptyMatrix() (m *Matrix, rowAt, columnAt []int32, err error) {
 // mistyped. It refuses a table whose rows and columns are mostly different places.
 func (g *grid) matchLabels(rows, columns []string) (remarks []string, _ error) {
 	onlyRows := labelsWithout(rows, columns)
+	onlyColumns := labelsWithout(columns, rows)
 	if !mostLabelsMatch(rows, columns) {
 		line := g.body[slices.Index(rows, onlyRows[0])].Line
 		return nil, table.Hinted("give the rows and the columns the same labels, or write a list with the header "+
 			"from,to,time", "line %d: the row %s has no column; the columns are %s", line, quoted(onlyRows[0]),
 			someLabels(columns))
 	}
+	if at := slices.IndexFunc(onlyRows, summaryLabel().MatchString); at >= 0 {
+		return nil, table.Hinted("delete the row", "the row %s is a summary, and not a place", quoted(onlyRows[at]))
+	}
 
 	if len(onlyRows) > 0 {
 		remarks = append(remarks, "found a row but no column for "+someLabels(onlyRows))
 	}
-	if onlyColumns := labelsWithout(columns, rows); len(onlyColumns) > 0 {
+	if len(onlyColumns) > 0 {
 		remarks = append(remarks, "found a column but no row for "+someLabels(onlyColumns))
 	}
 	return remarks, nil
 }
+
+// summaryLabel matches the label of a row that a spreadsheet has below its table.
+var summaryLabel = lazyre.New(`(?i)^((grand )?totals?|sum|all|average|avg|mean|median|(min|max)(imum)?)\W*$`)
 
 // mostLabelsMatch reports whether more than half of the labels of the shorter side are on the other side too.
 func mostLabelsMatch(rows, columns []string) bool {

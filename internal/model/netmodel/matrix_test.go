@@ -150,6 +150,7 @@ func TestBadMatrices(t *testing.T) {
 		"0 1e99\n1 0\n":                             "is not a time from 0 to 1h",
 		",a,a\na,0,1\nb,1,0\n":                      `two columns have the label "a"`,
 		",a,b\np,0,1\nq,1,0\n":                      `line 2: the row "p" has no column`,
+		",a,b\na,0,1\nb,1,0\nTotal,1,1\n":           `the row "Total" is a summary`,
 		"src,dst,rtt_min,rtt_max\na,b,1,2\n":        "exactly one column of times",
 		strings.Repeat("a,b,3,40\n", 5000):          "line 1 does not say which of its 4 columns",
 		`[{"from": "a"}]`:                           "expected a JSON object",
