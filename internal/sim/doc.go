@@ -17,9 +17,8 @@
 //
 // # Measuring
 //
-// A run sets its usual metrics at its end. Config.Request asks for more: costly metrics, statistics of the values of
-// nodes, curves over time (Series), and the values of single nodes or messages (Rows). The metrics of a user's
-// observers need a request too. A request never changes the run.
+// Package measure defines the metrics, and finish.go computes them from the state of a run. A measure.Request asks
+// for more than the usual metrics, and never changes the run.
 //
 // # Determinism
 //

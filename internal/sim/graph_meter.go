@@ -8,7 +8,7 @@ import (
 	"gossip/internal/model/measure/peergraph"
 )
 
-// graphMeter reads the PeerGraph of a simulation, and keeps the last sample of its metrics.
+// graphMeter reads the graph of the peers of a simulation, and keeps the last sample of its metrics.
 type graphMeter struct {
 	sim *simulation
 	ctx context.Context // the context of the run; one measurement can take many seconds

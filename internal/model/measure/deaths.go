@@ -15,7 +15,7 @@ func (c Counts) Total() (total int) {
 type Deaths struct {
 	// Pool counts, for each member, the deaths that more than half of the other running nodes believed.
 	Pool Counts `json:"pool,omitempty"`
-	// Private counts, for each member, the deaths that fewer nodes believed, for at least briefDeath.
+	// Private counts, for each member, the deaths that fewer nodes believed, for longer than a refutation takes.
 	Private Counts `json:"private,omitempty"`
 	// Believers counts, for each node, the deaths in Private that it believed for that long.
 	Believers Counts `json:"believers,omitempty"`
@@ -47,13 +47,13 @@ func (d Deaths) IsZero() bool { return len(d.Pool)+len(d.Private)+len(d.Brief) =
 // Flap counts the false alarms about one member.
 type Flap struct {
 	Node       int  `json:"node"`
-	IsAffected bool `json:"affected"` // see Config.Affected
+	IsAffected bool `json:"affected"` // see runspec.Config.Affected
 	Count      int  `json:"count"`
 }
 
 // The keys of four curves in Result.Series. Each counts the members that at least one live node lists as suspect or as
-// dead, among the affected or among the healthy members; see Config.Affected. The curves have every change, because
-// samples would miss a member that is dead for only a moment.
+// dead, among the affected or among the healthy members; see runspec.Config.Affected. The curves have every change,
+// because samples would miss a member that is dead for only a moment.
 const (
 	SuspectedAffected = "suspected affected members"
 	SuspectedHealthy  = "suspected healthy members"

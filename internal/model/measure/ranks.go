@@ -4,8 +4,7 @@ import (
 	"sort"
 )
 
-// Ranks are the inputs of an aggregation that computes a median, ascending. They are also used to measure real
-// networks.
+// Ranks are the inputs of an aggregation that computes a median, ascending.
 type Ranks []float64
 
 // Median returns the middle input, or the mean of the two in the middle. There must be an input.

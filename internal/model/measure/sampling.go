@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Sampling has the curves of a run while they are recorded, and says when samples are due. Real runs use it too.
+// Sampling has the curves of a run while they are recorded, and says when samples are due.
 type Sampling struct {
 	Curves   []SampledCurve // empty if the run samples nothing
 	Tick     Tick

@@ -1,7 +1,7 @@
 package measure
 
 // View counts the other nodes that a node takes to be live: all such members in a full view, and its peers in a partial
-// view. It is also used to measure real networks.
+// view.
 type View struct{ live, down int }
 
 // Add counts a node of the view.

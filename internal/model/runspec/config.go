@@ -27,7 +27,7 @@ type Config struct {
 
 	Messages []Message      // the messages to publish, ascending by At; none for aggregation
 	Signed   bool           // origins sign their messages with keys derived from Seed, and nodes verify them
-	Compress bool           // nodes compress their batches, see batches
+	Compress bool           // nodes compress their batches
 	Faults   fault.Timeline // the changes by faults, ascending by At, with node IDs from 1 to n
 
 	Topic       string // the topic of all messages; "" means none

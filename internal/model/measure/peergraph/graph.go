@@ -57,7 +57,7 @@ func New(live []int, peersOf func(id int) []int, applied fault.Timeline) *Graph 
 	return g
 }
 
-// Complete is NewPeerGraph for nodes that all have each other as peers. It stores no links.
+// Complete is New for nodes that all have each other as peers. It stores no links.
 func Complete(live []int, deadLinks int, applied fault.Timeline) *Graph {
 	return &Graph{ids: live, deadLinks: deadLinks, barriers: activeBarriers(applied)}
 }

@@ -30,7 +30,7 @@ func (g *Graph) SetMetrics(ctx context.Context, r *measure.Result, cfg runspec.C
 }
 
 // Measure returns a result that has at least the wanted metrics, and computes no costly metric that is not wanted.
-// among is Config.Among, which limits only the value degree. measure fails only if the context ends.
+// among is Config.Among, which limits only the value degree. Measure fails only if the context ends.
 func (g *Graph) Measure(ctx context.Context, wanted []measure.Metric, among []int) (*measure.Result, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -67,7 +67,7 @@ func (g *Graph) setDegreeMetrics(r *measure.Result, q measure.Request, among []i
 	r.Set("dead_links", float64(g.deadLinks))
 }
 
-// deviationOfCounts is deviationOf for whole numbers. Its sums are exact, so the order of the numbers does not matter.
+// deviationOfCounts returns a standard deviation. Its sums are exact, so the order of the numbers does not matter.
 func deviationOfCounts(counts []int) float64 {
 	offset := slices.Min(counts) // keeps the sums small enough for a float64 to hold them exactly
 	var sum, squares float64
