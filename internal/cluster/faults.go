@@ -125,7 +125,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange f
 			start = time.Now()
 		}
 		// A reset or a restart has no duration, so its entry ends at once.
-		if c.Kind == fault.Reset || c.Kind == fault.Up {
+		if c.Kind.IsInstant() {
 			if _, err := n.changeFaults(ctx, isThisFault); err != nil {
 				return err
 			}
@@ -136,7 +136,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange f
 	}
 
 	n.awaitRestarted(ctx, before)
-	if slices.ContainsFunc(line, opensLinks) {
+	if line.HasEffect(fault.ReopensLinks) {
 		n.awaitMeshes(ctx)
 	}
 	return nil
@@ -155,11 +155,6 @@ func faultsBegunBy(line fault.Timeline, i int, run int64) (begin []record.Fault,
 
 	isTimed := slices.ContainsFunc(line[i+1:], isOfSameFault)
 	return []record.Fault{{Name: c.Fault(), Text: c.String(), Change: c, Run: run, IsTimed: isTimed}}, isFirst
-}
-
-// opensLinks reports whether a change makes nodes open links again.
-func opensLinks(c fault.Change) bool {
-	return slices.Contains([]fault.ChangeKind{fault.Up, fault.SplitEnd, fault.CutEnd, fault.Reset}, c.Kind)
 }
 
 // changeFaults ends the faults that isOver selects, and begins the given ones. It informs the nodes whose links change,
@@ -262,7 +257,7 @@ func (n *Network) withCurrentNodes(begin []record.Fault) (current []record.Fault
 			// f.Nodes gains nothing, so skip the filters below, which inspect every process.
 		case f.Kind == fault.Up:
 			ids = slices.DeleteFunc(ids, func(id int) bool { return !isDown(id) })
-		case f.Kind == fault.Down, f.Kind == fault.Pause, f.Kind == fault.Reset:
+		case f.Kind.HasEffect(fault.SilencesNodes), f.Kind == fault.Reset:
 			ids = slices.DeleteFunc(ids, isDown)
 		}
 		current = append(current, f.Including(ids...))

@@ -44,11 +44,11 @@ func (h *host) applyChange(c fault.Change) {
 func outagesOf(spans []fault.Span) (outages []history.Outage) {
 	for _, s := range spans {
 		o := history.Outage{From: s.At, Until: s.Until}
-		switch s.Kind {
-		case fault.Split, fault.Cut:
+		switch {
+		case s.Kind.HasEffect(fault.BlocksLinks):
 			links := s.Links()
 			o.Breaks = func(from, to int) bool { return links.Has(from-1, to-1) }
-		case fault.Down:
+		case s.Kind.HasEffect(fault.StopsNodes):
 			o.Breaks = func(_, to int) bool { return slices.Contains(s.Nodes, to) }
 		default:
 			continue

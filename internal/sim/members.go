@@ -46,8 +46,7 @@ func newMembers(cfg runspec.Config) members {
 
 	const forever = math.MaxInt64 // the end of a span whose fault never ends
 	impairs := func(s fault.Span) bool {
-		degradesLinks := s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag
-		return degradesLinks && s.Until == forever
+		return s.Until == forever && s.Kind.HasEffect(fault.DegradesLinks) && s.Kind != fault.Slow
 	}
 	_, canRecover := cfg.Faults.LastEnd()
 	return members{

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
@@ -111,7 +109,7 @@ func (t *tally) prepare(s *simulation) {
 
 // prepareCopiesByNode allocates copiesByNode only if nodes crash in the run, to save memory and time.
 func (t *tally) prepareCopiesByNode() {
-	if !slices.ContainsFunc(t.sim.cfg.Faults, func(c fault.Change) bool { return c.Kind == fault.Down }) {
+	if !t.sim.cfg.Faults.HasEffect(fault.StopsNodes) {
 		t.copiesByNode = nil
 		return
 	}

@@ -39,7 +39,7 @@ func (f Fault) IsLinkSetting() bool { return f.Kind == 0 }
 
 // ChangesLinks reports whether the fault acts through the conditions of links, and not on processes.
 func (f Fault) ChangesLinks() bool {
-	return f.Kind != fault.Down && f.Kind != fault.Up && f.Kind != fault.Pause
+	return !f.Kind.HasEffect(fault.SilencesNodes | fault.StartsNodes)
 }
 
 // Including returns the fault with the given nodes added to each of its lists that was written as "all" or "rest".
@@ -65,9 +65,9 @@ func (f Fault) TextWithNames(names nodename.Table) string {
 // Blocks reports whether the fault prevents packets from reaching live nodes.
 func (f Fault) Blocks() bool {
 	switch {
-	case f.Kind == fault.Split, f.Kind == fault.Cut, f.Kind == fault.Pause:
+	case f.Kind.HasEffect(fault.BlocksLinks | fault.SuspendsNodes):
 		return true
-	case f.Kind == fault.Lose && !f.IsOnUDP:
+	case f.Kind.HasEffect(fault.DropsPackets) && !f.IsOnUDP:
 		return true
 	}
 	return f.Kind.Conduct().Forwarding() != gossip.Honest // the nodes drop or corrupt what they send
@@ -86,13 +86,10 @@ func (f Fault) OutlastsStop() bool { return f.IsLinkSetting() && !f.IsTimed }
 func (r *Network) HidesNodes(starting []int) bool {
 	isNotStarting := func(id int) bool { return !slices.Contains(starting, id) }
 	return slices.ContainsFunc(r.Faults, func(f Fault) bool {
-		switch f.Kind {
-		case fault.Down, fault.Pause:
+		if f.Kind.HasEffect(fault.SilencesNodes) {
 			return slices.ContainsFunc(f.Nodes, isNotStarting)
-		case fault.Split, fault.Cut, fault.Lose, fault.Lag, fault.Reset:
-			return true
 		}
-		return false
+		return f.Kind.HasEffect(fault.ClosesLinks|fault.DegradesLinks) && f.Kind != fault.Slow
 	})
 }
 
@@ -210,7 +207,7 @@ func (r *Network) Byzantine() []int {
 func (r *Network) EndOutage(ids ...int) {
 	isListed := func(id int) bool { return slices.Contains(ids, id) }
 	for i, f := range r.Faults {
-		if f.Kind == fault.Down || f.Kind == fault.Pause {
+		if f.Kind.HasEffect(fault.SilencesNodes) {
 			f.Nodes = slices.DeleteFunc(slices.Clone(f.Nodes), isListed)
 			f.Text = f.String()
 			f.Over = len(f.Nodes) == 0

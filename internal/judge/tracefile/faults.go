@@ -103,7 +103,7 @@ type brokenLink struct {
 
 // brokenLinks returns the edges of the graph that a partition or a cut breaks.
 func brokenLinks(graph *topology.Graph, c fault.Change) (links []brokenLink) {
-	if c.Kind != fault.Split && c.Kind != fault.Cut {
+	if !c.Kind.HasEffect(fault.BlocksLinks) {
 		return nil
 	}
 

@@ -25,7 +25,7 @@ func lastInformative(spread explain.Spread, run Run) time.Duration {
 	}
 
 	for _, c := range run.Faults {
-		if c.Kind == fault.Down || c.Kind == fault.Up {
+		if c.Kind.HasEffect(fault.ChangesLiveNodes) {
 			last = max(last, c.At)
 		}
 	}

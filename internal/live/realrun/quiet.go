@@ -139,7 +139,7 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 	links := network.LinkModel()
 	hasMembership := p.Protocol.HasMembership()
 	// After an outage, a membership restores links, and a reliable protocol then reconciles over them.
-	reconciles := hasMembership && p.Protocol.Info().Reliable && p.hasOutages()
+	reconciles := hasMembership && p.Protocol.Info().Reliable && p.Faults.HasEffect(fault.CausesOutage)
 	for _, from := range nodes {
 		for _, to := range nodes {
 			isAhead := from.Messages > to.Messages && p.isInAudience(from.Node) && p.isInAudience(to.Node)
@@ -157,10 +157,6 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 		}
 	}
 	return true, nil
-}
-
-func (p *processes) hasOutages() bool {
-	return slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return slices.Contains(fault.Outages(), c.Kind) })
 }
 
 // waitRepaired waits until all nodes have the messages, or the protocol has given up on them.

@@ -2,7 +2,6 @@ package realrun
 
 import (
 	"context"
-	"slices"
 
 	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
@@ -42,7 +41,7 @@ func (p *processes) sentBy(n nodeReport) wire.Traffic {
 // hasAllTraffic reports whether the reports have all that was sent. The counters of a crashed process are lost, and a
 // paused process does not reply.
 func (p *processes) hasAllTraffic(reports []nodeReport) bool {
-	hasCrash := slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return c.Kind == fault.Down })
+	hasCrash := p.Faults.HasEffect(fault.StopsNodes)
 	return !hasCrash && len(reports) == p.Graph.Len()
 }
 

@@ -54,10 +54,11 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	addTraced(r, messages, 0, cfg.Network.LongestLatency())
 
 	for _, c := range cfg.Faults {
-		if c.Kind == fault.Down || c.Kind == fault.Up {
+		if c.Kind.HasEffect(fault.ChangesLiveNodes) {
+			isUp := c.Kind.HasEffect(fault.StartsNodes)
 			at := max(c.At-start, 0).Microseconds()
 			for _, id := range c.Nodes {
-				r.Changes.Add(id-1, noNode, at, c.Kind == fault.Up) // the node with index id-1 goes down or up
+				r.Changes.Add(id-1, noNode, at, isUp) // the node with index id-1 goes down or up
 			}
 			r.End = max(r.End, at)
 		}

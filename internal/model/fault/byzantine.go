@@ -6,24 +6,13 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Conduct returns how the Nodes of a Drop, a Corrupt or a Lie behave. For other kinds it returns gossip.Honest.
-func (k ChangeKind) Conduct() gossip.Conduct {
-	switch k {
-	case Drop:
-		return gossip.Drops
-	case Corrupt:
-		return gossip.Corrupts
-	case Lie:
-		return gossip.Lies
-	}
-	return gossip.Honest
-}
-
 // IsByzantine reports whether the change makes nodes misbehave.
 func (c Change) IsByzantine() bool { return c.Kind.Conduct() != gossip.Honest }
 
 // IsByzantine reports whether the fault makes nodes misbehave.
-func (f Fault) IsByzantine() bool { return f.kind().isByzantine }
+func (f Fault) IsByzantine() bool {
+	return f.mayBeginWith(func(k ChangeKind) bool { return k.Conduct() != gossip.Honest })
+}
 
 // IsPermanent reports whether the fault begins at the start and has no end.
 func (f Fault) IsPermanent() bool { return f.from == 0 && f.to == 0 && f.every == 0 }
@@ -60,17 +49,8 @@ func (p Plan) DrawingLive() Plan {
 	return p
 }
 
-// Misbehaving returns the Drop, Corrupt and Lie changes that the timeline does not end.
-func (t Timeline) Misbehaving() (active Timeline) {
-	for _, c := range t {
-		if c.IsByzantine() {
-			active = append(active, c)
-		} else if c.Kind == ConductEnd {
-			active = slices.DeleteFunc(active, func(begun Change) bool { return begun.Number == c.Number })
-		}
-	}
-	return active
-}
+// Misbehaving returns the Byzantine changes that the timeline does not end.
+func (t Timeline) Misbehaving() Timeline { return t.Active(Change.IsByzantine) }
 
 // Conducts returns the conduct of each of n nodes after the last change, by node index (the ID minus 1).
 func (t Timeline) Conducts(n int) []gossip.Conduct {

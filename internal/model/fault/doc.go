@@ -27,7 +27,9 @@
 // # A new kind
 //
 // Add a row to Kinds, and add the function that returns its changes to changes.go. The parser, String and the help use
-// the row. If no ChangeKind fits, add one, and list it in ChangeKind.Fault and ChangeKind.End. For a fault of links,
-// choose its link.Effect in Change.Rule. For a fault of nodes, implement the change in the files faults.go of the
-// packages sim, cluster and judge.
+// the row. Name the fault in changeTable, in the row of the change with which it begins. If no ChangeKind fits, add one
+// with its own row. Its Effects tell reports, notes and checks how to treat the fault.
+//
+// For a new change of links, choose its link.Effect in Change.Rule. A new change of nodes must be implemented by each
+// driver: in sim/faults_apply.go, cluster/faults.go and judge/faults.go.
 package fault

@@ -46,7 +46,7 @@ func Help() string {
 // help returns the synopsis, the description and the examples of a kind.
 func (k Kind) help() string {
 	doc := k.Doc
-	if k.Timed {
+	if (Fault{Kind: k.Name}).MayHaveEffect(DelaysPackets) {
 		doc += " Not available in the synchronous model, which has no latency."
 	}
 

@@ -30,22 +30,19 @@ type Fault struct {
 	isEmpty    bool // the fault ends when it begins, and so changes nothing
 }
 
-// Kind is a row of the table of faults. It has everything that sets one kind apart from the others.
+// Kind is a row of the table of faults. It says how a fault is written, and how it chooses its nodes. What the fault
+// does to a network is in changeTable.
 type Kind struct {
 	Name     string   // what users type, and Fault.Kind
 	Synopsis string   // the grammar of the fault
 	Doc      string   // the description in the help
 	Examples []string // examples for the help, whose times are durations and not rounds
-	Timed    bool     // the fault only changes delays, so it has no effect in the synchronous model
 
 	aliases    []string // words that users may try for this kind; the parser refuses them, and suggests Name
 	separator  string   // the separator between the targets: arrow or bar; "" if there is only one target
 	amount     *amount  // the number after "by"; nil if the kind takes none
 	takesValue bool     // the fault may have a value after "with"
-
-	crashes     bool // the fault crashes nodes
-	isByzantine bool // the fault makes nodes misbehave
-	redraws     bool // the fault needs "every"; each occurrence draws new nodes, and lasts until the next
+	redraws    bool     // the fault needs "every"; each occurrence draws new nodes, and lasts until the next
 
 	// end is the keyword with which String writes the end of the fault: keyFor (as in "at 1s for 2s") or keyTo (as in
 	// "from 1s to 3s"). It is "" if the fault has no duration.
@@ -75,7 +72,6 @@ func Kinds() []Kind {
 				"restart empty after that time.",
 			Examples: []string{"crash 30% at 2s", "crash 3,7 at 2s for 5s"},
 			aliases:  []string{"kill", "fail", "stop", "down", "die", "remove", "end"},
-			crashes:  true,
 			end:      keyFor,
 			changes:  crash,
 		},
@@ -86,7 +82,6 @@ func Kinds() []Kind {
 				"their peers, and announce their departure. With \"for\", they restart empty after that time.",
 			Examples: []string{"leave 3 at 10s for 20s"},
 			aliases:  []string{"shutdown", "quit", "exit", "drain", "depart", "rolling"},
-			crashes:  true,
 			end:      keyFor,
 			changes:  leave,
 		},
@@ -118,7 +113,6 @@ func Kinds() []Kind {
 				"--until, or else for " + text.Amount(defaultIntervals, "interval") + ".",
 			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
 			aliases:  []string{"turnover"},
-			crashes:  true,
 			redraws:  true,
 			end:      keyTo,
 			check:    checkChurn,
@@ -138,7 +132,6 @@ func Kinds() []Kind {
 			Synopsis: "lag NODES by DELAY from TIME [to TIME]",
 			Doc: "The nodes are starved of CPU, and handle each packet from another node DELAY late. Their timers " +
 				"and their own packets are on time.",
-			Timed:    true,
 			Examples: []string{"lag 7 by 2s from 1m to 5m"},
 			aliases:  []string{"starve", "starved", "overload", "cpu", "throttle"},
 			amount:   delayAmount,
@@ -176,7 +169,6 @@ func Kinds() []Kind {
 			Name:     "slow",
 			Synopsis: "slow NODES by FACTOR from TIME [to TIME]",
 			Doc:      "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
-			Timed:    true,
 			Examples: []string{"slow 10% by 10 from 1s to 5s"},
 			aliases:  []string{"delay", "latency", "degrade"},
 			amount:   factorAmount,
@@ -196,34 +188,31 @@ func Kinds() []Kind {
 			Synopsis: "drop NODES [from TIME] [to TIME]",
 			Doc: "The nodes are Byzantine: they answer probes and store what they receive, but neither " +
 				"forward nor announce the messages of other nodes. Metrics count only the honest nodes.",
-			Examples:    []string{"drop 30% from 1s to 5s"},
-			aliases:     []string{"byzantine", "censor", "withhold", "selfish", "droppers"},
-			isByzantine: true,
-			end:         keyTo,
-			changes:     drop,
+			Examples: []string{"drop 30% from 1s to 5s"},
+			aliases:  []string{"byzantine", "censor", "withhold", "selfish", "droppers"},
+			end:      keyTo,
+			changes:  drop,
 		},
 		{
 			Name:     "corrupt",
 			Synopsis: "corrupt NODES [from TIME] [to TIME]",
 			Doc: "The nodes are Byzantine: they forward the messages of other nodes with a changed, " +
 				"shorter text. Metrics count only the honest nodes.",
-			Examples:    []string{"corrupt 10% from 1s to 5s"},
-			aliases:     []string{"forge", "tamper", "modify", "change"},
-			isByzantine: true,
-			end:         keyTo,
-			changes:     corrupt,
+			Examples: []string{"corrupt 10% from 1s to 5s"},
+			aliases:  []string{"forge", "tamper", "modify", "change"},
+			end:      keyTo,
+			changes:  corrupt,
 		},
 		{
 			Name:     "lie",
 			Synopsis: "lie NODES [with VALUE] [from TIME] [to TIME]",
 			Doc: "The nodes are Byzantine: in an aggregation they always report VALUE, or else their input, and " +
 				"in peer sampling they offer only each other. Metrics count only the honest nodes.",
-			Examples:    []string{"lie 1% with 1000 from 1s to 5s", "lie 30 nodes from 1s"},
-			aliases:     []string{"liar", "liars", "lying", "cheat", "collude", "eclipse", "hub"},
-			takesValue:  true,
-			isByzantine: true,
-			end:         keyTo,
-			changes:     lie,
+			Examples:   []string{"lie 1% with 1000 from 1s to 5s", "lie 30 nodes from 1s"},
+			aliases:    []string{"liar", "liars", "lying", "cheat", "collude", "eclipse", "hub"},
+			takesValue: true,
+			end:        keyTo,
+			changes:    lie,
 		},
 	}
 }

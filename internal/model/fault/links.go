@@ -53,7 +53,7 @@ func (c Change) Rule() (link.Rule, bool) {
 //
 // If the change ends a Slow or a Lag, ApplyTo returns the links that have become faster. Otherwise it returns nil.
 func (c Change) ApplyTo(m *link.Model) (faster link.Filter) {
-	if rule, begins := c.Rule(); begins && c.Kind != Reset {
+	if rule, begins := c.Rule(); begins && !c.Kind.IsInstant() {
 		m.Begin(rule)
 		return nil
 	}

@@ -141,7 +141,7 @@ func (p Plan) LargestDraw(n int) (largest int) {
 // Crashes reports whether the plan crashes any node of a network of n nodes.
 func (p Plan) Crashes(n int) bool {
 	return slices.ContainsFunc(p, func(f Fault) bool {
-		return f.kind().crashes && !f.isEmpty && f.targets[0].Count(n) > 0
+		return f.MayHaveEffect(StopsNodes) && !f.isEmpty && f.targets[0].Count(n) > 0
 	})
 }
 
@@ -200,7 +200,7 @@ func (t Timeline) Spans(end time.Duration) (spans []Span) {
 			}
 			stillDown[span] = len(c.Nodes)
 			spans = append(spans, Span{Change: c, Until: end})
-		case c.Kind == Reset, c.Kind == Join:
+		case c.Kind.IsInstant():
 			spans = append(spans, Span{Change: c, Until: c.At})
 		case c.Kind.End() != 0: // the beginning of any other fault
 			latest[c.Number] = len(spans)
@@ -228,7 +228,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (*network, error) {
 
 	// A sweep can shrink the duration of a crash to 0, and that crash then never happens. A later restart would be
 	// refused, because its nodes have not crashed. Setting these two flags makes restart accept any node.
-	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
+	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.MayHaveEffect(StopsNodes) })
 	net.anyCrash = hasEmptyCrash
 	net.anyDrawnCrash = hasEmptyCrash
 

@@ -161,7 +161,7 @@ func (net *network) changesOf(f Fault, number int) ([]Change, error) {
 	begin, hasOccurred := net.firstChange[number]
 	keepsDrawnNodes := !kind.redraws && slices.ContainsFunc(f.targets, Nodes.isDrawn)
 	if hasOccurred && keepsDrawnNodes {
-		if begin.Kind == Down || begin.Kind == Pause { // these changes must name only live nodes
+		if begin.Kind.HasEffect(SilencesNodes) { // these changes must name only live nodes
 			begin.Nodes = slices.DeleteFunc(slices.Clone(begin.Nodes), net.isDown)
 		}
 		return f.beginAndEnd(begin), nil

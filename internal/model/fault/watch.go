@@ -3,6 +3,7 @@ package fault
 import (
 	"slices"
 
+	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
 )
 
@@ -45,7 +46,7 @@ func (w *Watch) Apply(c *Change, isLate bool) {
 	}
 
 	f := unmetFault{number: c.Number, kind: c.Kind, isActive: true, isLate: isLate, isOnUDP: c.IsOnUDP}
-	actsOnlyOnPackets := slices.Contains([]ChangeKind{Cut, Lose, Slow, Lag}, c.Kind)
+	actsOnlyOnPackets := c.Kind.HasEffect(DegradesLinks)
 	if actsOnlyOnPackets {
 		f.links = new(c.Links())
 	}
@@ -73,8 +74,7 @@ func (w *Watch) Delay(from, to int) {
 		if f.links == nil {
 			return true
 		}
-		isDelay := f.kind == Slow || f.kind == Lag
-		return isDelay && f.isActive && f.links.Has(from, to)
+		return f.kind.HasEffect(DelaysPackets) && f.isActive && f.links.Has(from, to)
 	})
 }
 
@@ -118,7 +118,7 @@ func (w *Watch) Idle(line Timeline) map[int]Idleness {
 	}
 	for _, f := range w.unmet {
 		// Metrics count only the nodes that are live and honest.
-		changesCount := slices.Contains([]ChangeKind{Down, Up, Drop, Corrupt, Lie}, f.kind)
+		changesCount := f.kind.HasEffect(ChangesLiveNodes) || f.kind.Conduct() != gossip.Honest
 		switch {
 		case f.isLate && changesCount:
 			reasons[f.number] = OnlyCounts

@@ -39,10 +39,10 @@ func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 
 		// The change affects its nodes for the rest of the run. The outer conversion prevents a fused multiply-add.
 		remaining := float64(float64(nodes) * float64(end-change.At))
-		switch change.Kind {
-		case fault.Down:
+		switch {
+		case change.Kind.HasEffect(fault.StopsNodes):
 			lived -= remaining
-		case fault.Up, fault.Join:
+		case change.Kind.HasEffect(fault.StartsNodes):
 			lived += remaining
 		}
 	}

@@ -214,7 +214,7 @@ var (
 
 	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
 		func(n *Network) bool {
-			hasDelayFault := n.Faults.Has(fault.Slow) || n.Faults.Has(fault.Lag)
+			hasDelayFault := n.Faults.MayHaveEffect(fault.DelaysPackets)
 			return n.Links.CanReorder() || hasDelayFault || slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
 		})
 

@@ -125,8 +125,8 @@ func hasCrashesOnly(d *experiment.Design) bool {
 // impairsLiveNodes reports whether a fault of the point can make a live node look dead. A restart can, too.
 func impairsLiveNodes(p scenario.Point) bool {
 	timeline, _ := p.Setup.Faults.Timeline(p.Setup.Topology.N, 0) // the plan has been checked
-	impairing := []fault.ChangeKind{fault.Cut, fault.Lose, fault.Split, fault.Lag, fault.Slow, fault.Pause, fault.Up}
-	return slices.ContainsFunc(timeline, func(c fault.Change) bool { return slices.Contains(impairing, c.Kind) })
+	hasRestart := slices.ContainsFunc(timeline, func(c fault.Change) bool { return c.Kind == fault.Up })
+	return hasRestart || timeline.HasEffect(fault.SuspendsNodes|fault.BlocksLinks|fault.DegradesLinks)
 }
 
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.

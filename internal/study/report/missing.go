@@ -172,20 +172,11 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 		return "all nodes are down, Byzantine or not subscribed"
 	}
 
-	if !hasOutages(p) {
+	states := p.Setup.Faults.SilentStates(p.Setup.Nodes)
+	if len(states) == 0 {
 		return "the run ended before the first message after the warm-up"
 	}
 
-	var states []string
-	if p.Setup.Faults.Crashes(p.Setup.Nodes) {
-		states = append(states, "down")
-	}
-	if p.Setup.Faults.Has(fault.Join) {
-		states = append(states, "absent")
-	}
-	if p.Setup.Faults.Has(fault.Pause) {
-		states = append(states, "paused")
-	}
 	if p.Setup.Load.DrawsOrigins() {
 		return "the origin of each message was " + text.Or(states)
 	}
@@ -194,8 +185,7 @@ func (r *Report) whyNoCoverage(p Summary, run experiment.Run) string {
 
 // hasOutages reports whether the faults of a point crash or pause nodes, or keep them absent.
 func hasOutages(p Summary) bool {
-	plan := p.Setup.Faults
-	return plan.Crashes(p.Setup.Nodes) || plan.Has(fault.Pause) || plan.Has(fault.Join)
+	return len(p.Setup.Faults.SilentStates(p.Setup.Nodes)) > 0
 }
 
 // has reports whether a run has a value of a metric.

@@ -81,11 +81,11 @@ func redrawCrashedOrigins(cfg *runspec.Config) {
 
 // markDown applies a crash, a restart or a join to isDown, which tells for each ID whether its node is down.
 func markDown(isDown map[int]bool, c fault.Change) {
-	if c.Kind != fault.Down && c.Kind != fault.Up && c.Kind != fault.Join {
+	if !c.Kind.HasEffect(fault.ChangesLiveNodes) {
 		return
 	}
 	for _, id := range c.Nodes {
-		isDown[id] = c.Kind == fault.Down
+		isDown[id] = c.Kind.HasEffect(fault.StopsNodes)
 	}
 }
 

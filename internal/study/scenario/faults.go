@@ -162,7 +162,7 @@ func (s *Scenario) setFaults(setup *Setup, values Combination) error {
 		if err != nil {
 			return problem.AsUsage(err)
 		}
-		if kind, err := fault.LookupKind(f.Kind); err == nil && kind.Timed && s.IsSynchronous() {
+		if f.MayHaveEffect(fault.DelaysPackets) && s.IsSynchronous() {
 			return problem.Usagef("the fault %q cannot be used with --synchronous", f).
 				WithHint("synchronous rounds do not model delays; omit the fault or --synchronous")
 		}

@@ -28,7 +28,7 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 		Bandwidth:    s.Links.Bandwidth,
 		LosesPackets: s.Links.LosesPackets() || s.Faults.LosesPackets(),
 		CutsUDP:      slices.ContainsFunc(s.Faults, fault.Fault.IsOnUDP),
-		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || s.Faults.Crashes(n),
+		HasOutages:   s.Faults.HasOutages(n),
 		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Node.Signed,
 	})
 

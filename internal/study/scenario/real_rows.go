@@ -90,9 +90,9 @@ func (p Point) hasChange(isWanted func(fault.Change) bool) bool {
 	return slices.ContainsFunc(line, isWanted)
 }
 
-func silencesNodes(c fault.Change) bool { return c.Kind == fault.Down || c.Kind == fault.Pause }
+func silencesNodes(c fault.Change) bool { return c.Kind.HasEffect(fault.SilencesNodes) }
 
 // erasesDeliveries reports whether the nodes that are live at the end differ from the live nodes at an earlier time.
 func erasesDeliveries(c fault.Change) bool {
-	return (c.Kind == fault.Down && c.At > 0) || c.Kind == fault.Up
+	return (c.Kind.HasEffect(fault.StopsNodes) && c.At > 0) || c.Kind.HasEffect(fault.StartsNodes)
 }

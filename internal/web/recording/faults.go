@@ -54,7 +54,7 @@ func (f *faultInspector) addTo(r *Recording) {
 	timeOf := func(at time.Duration) int64 { return recordingTime(at, f.round) }
 	r.addPartitions(f.faults, timeOf)
 
-	isInChanges := func(s fault.Span) bool { return s.Kind == fault.Down || s.Kind == fault.Join }
+	isInChanges := func(s fault.Span) bool { return s.Kind.HasEffect(fault.ChangesLiveNodes) }
 	spans := slices.DeleteFunc(f.faults.Spans(never), isInChanges)
 
 	cutLinks := 0
@@ -63,7 +63,7 @@ func (f *faultInspector) addTo(r *Recording) {
 		if span.Until != never {
 			added.To = new(timeOf(span.Until))
 		}
-		isOfLinks := span.Kind == fault.Cut || span.Kind == fault.Lose
+		isOfLinks := span.Kind.HasEffect(fault.DropsPackets)
 		if !isOfLinks {
 			for _, id := range span.Nodes {
 				added.Nodes = append(added.Nodes, id-1)

@@ -18,17 +18,8 @@ type barrier struct {
 
 // activeBarriers returns the cuts and partitions that are active after some changes.
 func activeBarriers(applied fault.Timeline) (all barriers) {
-	var active fault.Timeline
-	for _, c := range applied {
-		switch c.Kind {
-		case fault.Cut, fault.Split:
-			active = append(active, c)
-		case fault.CutEnd, fault.SplitEnd:
-			active = slices.DeleteFunc(active, func(begin fault.Change) bool { return begin.Number == c.Number })
-		}
-	}
-
-	for _, c := range active {
+	blocksLinks := func(c fault.Change) bool { return c.Kind.HasEffect(fault.BlocksLinks) }
+	for _, c := range applied.Active(blocksLinks) {
 		all = append(all, barrier{change: c, links: c.Links()})
 	}
 	return all

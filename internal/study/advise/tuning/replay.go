@@ -140,10 +140,10 @@ func (r *replayer) addFaults(cfg runspec.Config) error {
 		}
 		hasBegun[span.Number] = true
 
-		silencesNodes := span.Kind == fault.Pause || span.Kind == fault.Cut || span.Kind == fault.Split
+		hidesLiveNodes := span.Kind.HasEffect(fault.SuspendsNodes | fault.BlocksLinks)
 		if span.Until == endless {
 			span.Until = span.At + endlessFaultTime
-		} else if silencesNodes && !slices.Contains(r.silences, span.Until-span.At) {
+		} else if hidesLiveNodes && !slices.Contains(r.silences, span.Until-span.At) {
 			r.silences = append(r.silences, span.Until-span.At)
 		}
 		lastEnd = max(lastEnd, span.Until)
