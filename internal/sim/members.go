@@ -46,6 +46,7 @@ func newMembers(cfg runspec.Config) members {
 
 	const forever = math.MaxInt64 // the end of a span whose fault never ends
 	impairs := func(s fault.Span) bool {
+		// A slow fault is exempt, because a multiple of the latency rarely exceeds the timeouts of a membership.
 		return s.Until == forever && s.Kind.HasEffect(fault.DegradesLinks) && s.Kind != fault.Slow
 	}
 	_, canRecover := cfg.Faults.LastEnd()

@@ -89,6 +89,8 @@ func (r *Network) HidesNodes(starting []int) bool {
 		if f.Kind.HasEffect(fault.SilencesNodes) {
 			return slices.ContainsFunc(f.Nodes, isNotStarting)
 		}
+
+		// A slow fault is exempt, because a multiple of the latency rarely exceeds the timeouts of a membership.
 		return f.Kind.HasEffect(fault.ClosesLinks|fault.DegradesLinks) && f.Kind != fault.Slow
 	})
 }
