@@ -1,6 +1,7 @@
 // Package base groups the utilities that all other groups may use.
 //
 //	problem   errors with hints and exit codes
+//	note      notes and warnings that accompany a result
 //	text      formatting and parsing of words, numbers and tables; suggestions after a typo
 //	wait      sleeping and polling with a context
 //	parallel  bounded and interruptible concurrency

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gossip/internal/base/lazyre"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/verdict"
@@ -62,7 +63,7 @@ func (r *Result) WriteWarnings(p text.Page) {
 		p.Printf("\n")
 	}
 	for _, warning := range r.Warnings {
-		writeItem(p, "warning: ", warning)
+		writeItem(p, "", note.Warningf("%s", warning).Line())
 	}
 }
 

@@ -64,7 +64,7 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 			n = min(n, c.deliveries/c.graph.Len()) // each message is delivered at every node
 		}
 		n = max(n, 1)
-		note("%s gets %s", who.name, text.Count(n, "message"))
+		inform("%s gets %s", who.name, text.Count(n, "message"))
 		messages[who.name] = n
 	}
 
@@ -82,7 +82,7 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 
 		isOverBudget := c.budget > 0 && time.Since(begin) > c.budget
 		if run > 0 && isOverBudget {
-			note("the budget is used up after %s", text.Count(run, "repetition"))
+			inform("the budget is used up after %s", text.Count(run, "repetition"))
 			break
 		}
 
@@ -91,7 +91,7 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", who.name, err)
 			}
-			note("run %d, %s: %s messages/s for %s s, %s relays per delivery", run+1, who.name,
+			inform("run %d, %s: %s messages/s for %s s, %s relays per delivery", run+1, who.name,
 				number(r.throughput(), 3), number(r.loaded.Seconds, 2), number(r.relays(), 3))
 			results[who.name] = append(results[who.name], r)
 		}
@@ -109,12 +109,12 @@ func (c comparison) calibrate(ctx context.Context, who contender) (messages int,
 	messages = warmMessages
 	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) error {
 		// Discard the first load. It can be slow for a reason other than its size: plumtree has to form its tree.
-		if _, err := load.Run(ctx, net, who.plan(messages), note); err != nil {
+		if _, err := load.Run(ctx, net, who.plan(messages), printNote); err != nil {
 			return err
 		}
 
 		for ctx.Err() == nil {
-			r, err := load.Run(ctx, net, who.plan(messages), note)
+			r, err := load.Run(ctx, net, who.plan(messages), printNote)
 			if err != nil {
 				return err
 			}
@@ -136,11 +136,11 @@ func (c comparison) run(ctx context.Context, who contender, messages int) (r res
 		// Warm up the network first, so that heaps grow and trees form. The warm-up has at most about a quarter as many
 		// messages as the measurement.
 		warmUp := who.plan(min(warmMessages, messages/4+1))
-		if _, err := load.Run(ctx, net, warmUp, note); err != nil {
+		if _, err := load.Run(ctx, net, warmUp, printNote); err != nil {
 			return err
 		}
 
-		if r.loaded, err = load.Run(ctx, net, who.plan(messages), note); err != nil {
+		if r.loaded, err = load.Run(ctx, net, who.plan(messages), printNote); err != nil {
 			return err
 		}
 		if !c.withIdle {
@@ -149,7 +149,7 @@ func (c comparison) run(ctx context.Context, who contender, messages int) (r res
 
 		idle := who.plan(idleMessages)
 		idle.Rate = idleRate
-		r.idle, err = load.Run(ctx, net, idle, note)
+		r.idle, err = load.Run(ctx, net, idle, printNote)
 		return err
 	})
 	return r, err

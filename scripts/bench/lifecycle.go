@@ -116,7 +116,7 @@ func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (measured 
 		From:     run%nodes + 1,
 		Timeout:  arrivalTimeout,
 	}
-	result, err := load.Run(ctx, network, plan, note)
+	result, err := load.Run(ctx, network, plan, printNote)
 	measured.lastNodeMS = orNaN(result.LatencyMS.P50)
 	return measured, err
 }

@@ -54,7 +54,7 @@ func TestReference(t *testing.T) {
 		"closed loop": {Messages: 100, Size: 64, Window: 8, Timeout: time.Minute},
 		"at a rate":   {Messages: 50, Size: 64, Rate: 1000, Timeout: time.Minute},
 	} {
-		r, err := load.Run(t.Context(), nodes, plan, t.Logf)
+		r, err := load.Run(t.Context(), nodes, plan, printNote)
 		require.NoError(t, err, name)
 		assert.Equal(t, plan.Messages, r.Complete, name)
 		assert.Positive(t, result{loaded: r}.throughput(), name)

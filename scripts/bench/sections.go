@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/cluster"
 )
 
@@ -168,5 +169,8 @@ func (b *bench) measure(ctx context.Context, all []section, out io.Writer) (map[
 // skipped returns the block of a section that has no figures.
 func skipped(reason string) string { return paragraph("Not measured in this run: %s.", reason) }
 
-// note reports on stderr what does not belong on a page.
-func note(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+// inform reports on stderr what does not belong on a page.
+func inform(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+
+// printNote prints a note or a warning of a load.
+func printNote(n note.Note) { inform("%s", n.Line()) }

@@ -67,7 +67,7 @@ func (b *bench) systems(ctx context.Context) (string, error) {
 
 	comparison, err := b.compareWithMemberlist(ctx)
 	if errors.Is(err, errUnavailable) {
-		note("memberlist is left out: %v", err)
+		inform("memberlist is left out: %v", err)
 		remark := paragraph("memberlist was not measured in this run: %v.", errUnavailable)
 		return t.String() + "\n" + remark, nil
 	}

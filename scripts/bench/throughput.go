@@ -23,7 +23,7 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 		err := who.prepare(ctx, b.dir)
 		switch {
 		case errors.Is(err, errUnavailable):
-			note("%s is left out: %v", who.title, err)
+			inform("%s is left out: %v", who.title, err)
 			remarks += listItem("%s was not measured in this run: %v.", who.title, errUnavailable)
 		case err != nil:
 			return "", err

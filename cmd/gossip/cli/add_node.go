@@ -137,11 +137,11 @@ func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
 func (c *cli) noteMissingData(rec record.Network, id int) {
 	if links := rec.Links(); links.Table != nil && !links.Table.Covers(id-1) {
 		latency := cmp.Or(links.Between, links.Latency).TextOrEmpty()
-		c.noteUnlessJSON("note: the latency table has no times for the new node, so its links have the latency %s",
+		c.noteUnlessJSON("the latency table has no times for the new node, so its links have the latency %s",
 			cmp.Or(latency, "0s"))
 	}
 
 	if !rec.HasInput(id) && slices.ContainsFunc(rec.IDs(), rec.HasInput) {
-		c.note("note: the input of the new node is its ID; gossip set-input NUMBER --node %d changes it", id)
+		c.note("the input of the new node is its ID; gossip set-input NUMBER --node %d changes it", id)
 	}
 }

@@ -111,7 +111,7 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given
 		return err
 	}
 
-	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.note)
+	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.printNote)
 	if err != nil {
 		return err
 	}
@@ -133,7 +133,7 @@ func (c *cli) noteRemainingMessages(size int) {
 	if size < filler.MinMarkedSize {
 		state = "and are too short to be marked as read"
 	}
-	c.noteUnlessJSON("note: the messages remain stored, %s", state)
+	c.noteUnlessJSON("the messages remain stored, %s", state)
 }
 
 // setLoad copies the settings of the load into the plan, and checks them against the running network.

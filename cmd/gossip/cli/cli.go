@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
@@ -123,7 +123,7 @@ func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 // warnOnce prints a warning unless it was printed before. Any goroutine may call it.
 func (c *cli) warnOnce(warning string) {
 	if _, wasPrinted := c.warnings.LoadOrStore(warning, true); !wasPrinted {
-		fmt.Fprintf(c.err, "warning: %s\n", text.Printable(warning))
+		fmt.Fprintln(c.err, note.Warningf("%s", warning).Line())
 	}
 }
 

@@ -148,7 +148,7 @@ func (o *compareOptions) printNotes(c *cli) {
 	}
 
 	for _, line := range text.NoteLines(notes, text.MaxNotes) {
-		c.note("%s", line)
+		c.inform("%s", line)
 	}
 	notePresetSettings(c, &o.network.Preset, o.network.Topology)
 	o.network.noteSeed(c)

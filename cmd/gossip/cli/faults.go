@@ -160,7 +160,7 @@ func runFault(ctx context.Context, c *cli, opts faultOptions, plan fault.Plan) e
 			return err
 		}
 		if opts.length != 0 {
-			c.note("warning: --for clears only the fault; the link settings stay until you run gossip heal %s",
+			c.warn("--for clears only the fault; the link settings stay until you run gossip heal %s",
 				strings.Join(names, " "))
 		}
 	}
@@ -213,7 +213,7 @@ func newFaultsCommand(c *cli) *cobra.Command {
 
 			rec := network.Record()
 			if len(rec.Faults) == 0 {
-				c.noteUnlessJSON("no active faults")
+				c.informUnlessJSON("no active faults")
 			}
 			result := newFaultsResult(rec, rec.Faults...)
 			return c.print(activeFaultsResult(result))

@@ -63,7 +63,7 @@ func (c *cli) noteUncovered(rec record.Network, changed []record.Fault) {
 			continue
 		}
 		for _, f := range rec.SettingsOf(ended.Name) {
-			c.noteUnlessJSON("note: %s applies again; gossip heal %s clears that too", f.Quoted(), f.Name)
+			c.noteUnlessJSON("%s applies again; gossip heal %s clears that too", f.Quoted(), f.Name)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func (c *cli) noteLoss(rec record.Network) {
 	info := rec.ProtocolInfo()
 	losesPackets := rec.Links().LosesPackets() || slices.ContainsFunc(rec.Faults, record.Fault.LosesSomePackets)
 	if losesPackets && info.SpreadsMessages() && !info.RepairsLoss() {
-		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
+		c.warn("nodes will miss messages because protocol %s does not recover from packet loss; "+
 			"start the network with --protocol hybrid to avoid this", info.Name)
 	}
 }
@@ -84,9 +84,9 @@ func (c *cli) noteResumedFaults(saved []record.Fault) {
 		switch {
 		case c.quiet:
 		case !f.OutlastsStop():
-			c.noteUnlessJSON("note: the fault %s has ended with the stop of the network", f.Quoted())
+			c.noteUnlessJSON("the fault %s has ended with the stop of the network", f.Quoted())
 		case f.IsInjected():
-			c.noteUnlessJSON("note: the injected %s is still active; gossip heal %s clears it", f.Quoted(), f.Name)
+			c.noteUnlessJSON("the injected %s is still active; gossip heal %s clears it", f.Quoted(), f.Name)
 		}
 	}
 }

@@ -122,7 +122,7 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 		// Also print the note if the user asked for a logarithmic axis, or if --caption will replace the caption that
 		// has the note.
 		if o.logX.isOn || o.logY.isOn || o.caption.given {
-			c.note("note: %s", note)
+			c.note("%s", note)
 		}
 	}
 
@@ -158,7 +158,8 @@ func (s *figureStyle) omitDefaultTexts(c *cli, chart *render.Chart) {
 		const indentWidth = 2
 		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-indentWidth)
 		indented := text.Indent(strings.Join(lines, "\n"))
-		c.note("note: this text does not fit into the plot; put it into your caption:\n%s", indented)
+		c.note("this text does not fit into the plot; put it into your caption:")
+		c.inform("%s", indented)
 	}
 }
 

@@ -60,7 +60,7 @@ func (c *cli) saveAndName(what, path string, write func(io.Writer) error) error 
 // noteWritten names a file that the command has written beside its result.
 func (c *cli) noteWritten(what, path string) {
 	if !c.quiet {
-		c.noteUnlessJSON("Wrote %s to %s", what, text.Printable(path))
+		c.informUnlessJSON("Wrote %s to %s", what, text.Printable(path))
 	}
 }
 

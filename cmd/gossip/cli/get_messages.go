@@ -129,7 +129,7 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 
 	count, err := opts.writeText(ctx, c.page(network.Record()), reply)
 	if err == nil && count == 0 {
-		c.note("(no messages)")
+		c.inform("(no messages)")
 	}
 	return err
 }

@@ -39,7 +39,7 @@ applies again.
 			defer release()
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
-				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
+				c.informUnlessJSON("%s", nothingHealed(network.Record().Faults))
 			}
 			printErr := c.print(newFaultsResult(network.Record(), healed...))
 			c.noteUncovered(network.Record(), healed)
@@ -62,7 +62,7 @@ func (c *cli) noteDeadWithoutFault(network *cluster.Network) {
 	}
 
 	if len(dead) > 0 {
-		c.note("note: %s dead, but not because of a fault; run gossip restart-node %s",
+		c.note("%s dead, but not because of a fault; run gossip restart-node %s",
 			text.NodesAre(dead), strings.Join(args, " "))
 	}
 }

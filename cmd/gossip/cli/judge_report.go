@@ -78,7 +78,7 @@ func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Resu
 // showTrace writes the file of --trace. With --ui, it then serves the web UI until ctx ends.
 func (o *judgeOptions) showTrace(ctx context.Context, c *cli, result *judge.Result) error {
 	if result == nil || result.Explanation == nil {
-		c.note("warning: no value was submitted, so there is no trace to write or show")
+		c.warn("no value was submitted, so there is no trace to write or show")
 		return nil
 	}
 

@@ -33,7 +33,7 @@ func (o *judgeOptions) judgeUntilFailure(ctx context.Context, c *cli, count int,
 		if err != nil || !result.IsValid || number == count {
 			return result, err
 		}
-		c.noteUnlessJSON("run %d of %d, with seed %d, is valid", number, count, o.Spec.Seed)
+		c.informUnlessJSON("run %d of %d, with seed %d, is valid", number, count, o.Spec.Seed)
 	}
 }
 

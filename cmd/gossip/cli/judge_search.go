@@ -122,10 +122,10 @@ func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) er
 			return
 		}
 		c.eraseProgress()
-		c.noteUnlessJSON("%s", status)
+		c.informUnlessJSON("%s", status)
 	}
 
-	c.noteUnlessJSON("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
+	c.informUnlessJSON("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
 		opts.Parallel())
 	result, err := search.Run(ctx, opts)
 	c.eraseProgress()
@@ -146,13 +146,13 @@ func (o *judgeOptions) concludeSearch(ctx context.Context, c *cli, result *searc
 		})
 	case result.Failure == nil:
 		if o.trace != "" || o.ui {
-			c.note("note: no run has failed, so there is no trace to write or show")
+			c.note("no run has failed, so there is no trace to write or show")
 		}
 		return o.printJudgment(c, result, nil)
 	}
 
 	if err := result.Failure.SaveErr; err != nil {
-		c.note("warning: the record was not saved: %s; choose a directory with --logs", text.Printable(err.Error()))
+		c.warn("the record was not saved: %s; choose a directory with --logs", err.Error())
 	}
 	err := o.printJudgment(c, result, searchError(result))
 	return o.showValue(ctx, c, result.Failure.Result, err)

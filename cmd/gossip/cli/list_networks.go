@@ -55,15 +55,15 @@ job could not be removed. The list then says so (holds_hosts in JSON), and gossi
 
 			for _, n := range networks {
 				if n.Problem != "" {
-					c.noteUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
+					c.informUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
 				}
 				if n.HoldsHosts {
-					c.noteUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
+					c.informUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
 						"hosts\nhint: gossip stop-network -N %[1]s releases them", n.Network)
 				}
 			}
 			if len(networks) == 0 {
-				c.noteUnlessJSON("there are no networks\nhint: gossip start-network")
+				c.informUnlessJSON("there are no networks\nhint: gossip start-network")
 			}
 			return c.print(listNetworksResult{networks})
 		},

@@ -26,7 +26,7 @@ subscribe again when they restart.
 
 			topics := observe.TopicsOf(cmd.Context(), network)
 			if len(topics.Topics) == 0 {
-				c.noteUnlessJSON("(no subscriptions)")
+				c.informUnlessJSON("(no subscriptions)")
 			}
 			return c.print(topics, network.Record())
 		},

@@ -65,7 +65,7 @@ func runLogs(ctx context.Context, c *cli, opts logsOptions) error {
 		return err
 	}
 	for _, err := range stateDir.CopyLogs(ctx, c.network) {
-		c.note("warning: some logs could not be fetched: %s", text.Printable(err.Error()))
+		c.warn("some logs could not be fetched: %s", err.Error())
 	}
 
 	logs, err := observe.OpenLogs(stateDir, c.network, opts.node)

@@ -93,7 +93,7 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 
 	c.noteAdaptations(cfg.Protocol)
 	if c.errTerminal {
-		c.note("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")
+		c.inform("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")
 	}
 	return maelstrom.Run(ctx, cfg, c.in, c.out)
 }

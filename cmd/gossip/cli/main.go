@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
@@ -39,8 +40,9 @@ func (p Program) Main() {
 		os.Exit(exitFailed)
 	}
 	if len(replaced) > 0 && !asksForJSON(os.Args[1:]) {
-		fmt.Fprintf(os.Stderr, "note: this program replaces the built-in %s; to compare them, change Protocol.Name\n",
-			text.And(replaced))
+		n := note.Newf("this program replaces the built-in %s", text.And(replaced))
+		n.Hint = "to compare them, change Protocol.Name"
+		fmt.Fprintln(os.Stderr, n.Line())
 	}
 
 	cobra.EnableCommandSorting = false // the help lists the commands in the order of the table in root.go
@@ -121,8 +123,9 @@ func (c *cli) warnOfPanic() {
 		return
 	}
 
-	if err := network.ProtocolPanic(); err != nil {
+	if err := network.ProtocolPanic(); err != nil && !c.wantsJSON() {
 		place, _, _ := strings.Cut(problem.HintOf(err), "\n") // the hint begins with the place of the panic
-		c.noteUnlessJSON("warning: %s\n  %s", text.Printable(err.Error()), text.Printable(place))
+		c.warn("%v", err)
+		c.inform("  %s", text.Printable(place))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/model/settings"
@@ -15,8 +16,8 @@ import (
 // printf prints a part of the result. A write error is reported by the next flush.
 func (s *streams) printf(format string, args ...any) { fmt.Fprintf(s.out, format, args...) }
 
-// note prints a hint, a warning or progress as a line on stderr. It flushes the result first, to keep the order.
-func (c *cli) note(format string, args ...any) {
+// inform prints progress or a status as a line on stderr. It flushes the result first, to keep the order.
+func (c *cli) inform(format string, args ...any) {
 	c.out.Flush() //nolint:errcheck // the last flush returns the error again
 	fmt.Fprintln(c.err, c.nameNetwork(fmt.Sprintf(format, args...)))
 }
@@ -79,6 +80,34 @@ func colorGroup(id int, optionalRecord ...record.Network) int {
 	return render.NodeGroup(id, partition)
 }
 
+// informUnlessJSON calls inform, except with -o json. Use it for facts that the JSON result has in a field.
+func (c *cli) informUnlessJSON(format string, args ...any) {
+	if !c.wantsJSON() {
+		c.inform(format, args...)
+	}
+}
+
+// printNote prints a note or a warning on stderr.
+func (c *cli) printNote(n note.Note) {
+	c.inform("%s", n.Line())
+}
+
+// printNotes prints each note of a list.
+func (c *cli) printNotes(notes note.List) {
+	for _, n := range notes {
+		c.printNote(n)
+	}
+}
+
+// warn prints a warning.
+func (c *cli) warn(format string, args ...any) { c.printNote(note.Warningf(format, args...)) }
+
+// note prints a general note.
+func (c *cli) note(format string, args ...any) { c.printNote(note.Newf(format, args...)) }
+
+// noteEach prints each text as a general note.
+func (c *cli) noteEach(texts ...string) { c.printNotes(note.Of(note.General, texts...)) }
+
 // noteUnlessJSON prints a note, except with -o json. Use it for facts that the JSON result has in a field.
 func (c *cli) noteUnlessJSON(format string, args ...any) {
 	if !c.wantsJSON() {
@@ -89,7 +118,7 @@ func (c *cli) noteUnlessJSON(format string, args ...any) {
 // noteDead says that dead nodes get a change later.
 func (c *cli) noteDead(dead []int) {
 	if len(dead) > 0 {
-		c.noteUnlessJSON("note: %s dead; the change applies after a restart", text.NodesAre(dead))
+		c.noteUnlessJSON("%s dead; the change applies after a restart", text.NodesAre(dead))
 	}
 }
 
@@ -98,16 +127,16 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	if !split {
 		return
 	}
-	c.note("warning: the network is now split into %d components:", len(parts))
+	c.warn("the network is now split into %d components:", len(parts))
 	for _, part := range parts {
-		c.note("  %s", text.Ranges(part))
+		c.inform("  %s", text.Ranges(part))
 	}
 }
 
 // noteDamage warns that the journal of a node was damaged, unless the description of the damage is empty.
 func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {
-		c.note("warning: the journal of %s%d was damaged: %s; "+
+		c.warn("the journal of %s%d was damaged: %s; "+
 			"the node fetches the missing data if a peer has it",
 			text.NodePrefix, node, damage)
 	}
@@ -116,13 +145,13 @@ func (c *cli) noteDamage(node int, damage string) {
 // noteGraphFile says how a graph differs from the file that it was read from, such as in the IDs of its nodes.
 func noteGraphFile(c *cli, file topology.FileInfo) {
 	if note := file.Note(); note != "" && !c.quiet {
-		c.noteUnlessJSON("note: %s", note)
+		c.noteUnlessJSON("%s", note)
 	}
 }
 
 // noteRandomSeed prints a seed that was chosen at random, so that the user can repeat the command.
 func (c *cli) noteRandomSeed(seed uint64) {
-	c.noteUnlessJSON("seed: %d (repeat with --seed %d)", seed, seed)
+	c.informUnlessJSON("seed: %d (repeat with --seed %d)", seed, seed)
 }
 
 // progress returns a function that shows a line of progress on a terminal, replacing the previous line. The function
@@ -167,14 +196,6 @@ func runsText(done, total int, running float64) string {
 	return fmt.Sprintf("%d%%, %s of %s", percent, text.Thousands(done), text.Count(total, "run"))
 }
 
-// noteEach prints each text as a note. It does so with -o json, too, because these notes affect how the results
-// must be read, as when they say which latencies were used.
-func (c *cli) noteEach(notes ...string) {
-	for _, note := range notes {
-		c.note("note: %s", text.Printable(note))
-	}
-}
-
 // noteNotHandedOver warns that no peer has taken the data of a node. messages is their number, or 0 if it is unknown.
 // journal says where the data is kept, or is empty if it is lost.
 func (c *cli) noteNotHandedOver(node, messages int, journal string) {
@@ -187,6 +208,6 @@ func (c *cli) noteNotHandedOver(node, messages int, journal string) {
 		outcome = "remains" + count + " in " + text.Printable(journal)
 	}
 
-	c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
+	c.warn("%s%d could not hand over its messages or shared state to a peer; "+
 		"anything that was stored only there %s", text.NodePrefix, node, outcome)
 }

@@ -149,27 +149,27 @@ func (c *cli) noteRemovedData(report cluster.Removals, network *cluster.Network,
 	}
 
 	if report.Kept != 0 {
-		c.noteUnlessJSON("note: node %d was the last live node, so it stays in the stopped network, with its data; "+
+		c.noteUnlessJSON("node %d was the last live node, so it stays in the stopped network, with its data; "+
 			"gossip start-network --resume -N %s brings it back", report.Kept, before.Network)
 	}
 }
 
 // noteRemoval reports the side effects of a removal.
 func (c *cli) noteRemoval(report cluster.Removals) {
-	if len(report.NotInformed) > 0 {
+	if len(report.NotInformed) > 0 && !c.wantsJSON() {
 		removed := "removed nodes as peers"
 		if len(report.Removed) == 1 {
 			removed = fmt.Sprintf("%s%d as a peer", text.NodePrefix, report.Removed[0])
 		}
-		c.noteUnlessJSON("warning: %s dead or not responding, and may still list %s",
+		c.warn("%s dead or not responding, and may still list %s",
 			text.NodesAre(report.NotInformed), removed)
 	}
 
 	if unrestored := report.Plan.Unrestored; len(unrestored) > 0 {
-		c.noteUnlessJSON("note: %s lost a peer that --rewire could not replace", text.Nodes(unrestored))
+		c.noteUnlessJSON("%s lost a peer that --rewire could not replace", text.Nodes(unrestored))
 	}
 	if raised := report.Plan.Raised; len(raised) > 0 {
-		c.noteUnlessJSON("note: %s gained an extra peer to keep the network connected", text.Nodes(raised))
+		c.noteUnlessJSON("%s gained an extra peer to keep the network connected", text.Nodes(raised))
 	}
 
 	c.noteSplit(report.Components, report.Split)

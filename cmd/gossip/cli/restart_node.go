@@ -108,10 +108,10 @@ func (c *cli) announceRestart(r cluster.RestartReport, rec record.Network) {
 
 	switch {
 	case len(r.Unreachable) > 0:
-		c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
+		c.noteUnlessJSON("%s dead or not responding; a link comes up when its peer is back",
 			text.NodesAre(r.Unreachable))
 	case len(r.Peers) == 0 && len(rec.Nodes) > 1:
-		c.noteUnlessJSON("note: no responding node has %s%d as a peer; "+
+		c.noteUnlessJSON("no responding node has %s%d as a peer; "+
 			"link it with gossip connect %[2]d NODE", text.NodePrefix, r.Node)
 	}
 	c.noteDamage(r.Node, r.Damage)

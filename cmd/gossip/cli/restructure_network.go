@@ -42,10 +42,10 @@ place that has its name, and the other nodes get the remaining places and names 
 
 			given.noteSeed(c)
 			if note := network.Record().File.Note; note != "" && !c.quiet {
-				c.noteUnlessJSON("note: %s", text.Printable(note))
+				c.noteUnlessJSON("%s", note)
 			}
 			if report.AreDeadLeftOut {
-				c.note("warning: %s dead and left without peers, because this topology fits only the live nodes; "+
+				c.warn("%s dead and left without peers, because this topology fits only the live nodes; "+
 					"gossip connect adds a link", text.NodesAre(report.Dead))
 			} else {
 				c.noteDead(report.Dead)

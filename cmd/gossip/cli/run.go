@@ -60,7 +60,7 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 
 			for _, name := range []string{"scenario", "trace-hash"} {
 				if cmd.Flags().Changed(name) {
-					c.note("note: --%s works only with gossip simulate, and is ignored", name)
+					c.note("--%s works only with gossip simulate, and is ignored", name)
 				}
 			}
 			if opts.Preset.Name != "" {

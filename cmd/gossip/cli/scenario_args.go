@@ -198,7 +198,7 @@ func notePresetSettings(c *cli, preset *scenario.PresetUse, args []string) {
 	wrapped := strings.Join(text.Wrap(line, text.Width), "\n")
 	// preset.Words joins each --param to its value with a no-break space, which keeps the two on one line. Print a
 	// normal space instead, because a shell does not split words at a no-break space.
-	c.noteUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
+	c.informUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
 }
 
 // scenarioFlagGroups returns the flag groups of a command's help: one group for each section of the settings, followed

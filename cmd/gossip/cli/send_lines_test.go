@@ -136,7 +136,8 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	sent := load.Sent{Node: 1, Accepted: 3, FirstID: lines[0], LastID: lines[2]}
 	wait := func(goal flags.Fraction, timeout time.Duration) (*observe.Spread, error) {
 		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1, observe.OriginOptions{
-			Wait: &observe.WaitOptions{Coverage: goal, Timeout: timeout, Progress: func(int, int) {}}, Note: c.note})
+			Wait: &observe.WaitOptions{Coverage: goal, Timeout: timeout, Progress: func(int, int) {}},
+			Note: c.printNote})
 		require.NoError(t, err)
 		defer origin.Close()
 		defer v.Close()

@@ -139,7 +139,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 
 	c.noteIgnoredRelays(network.Record(), opts.Relays)
 
-	opts.Note = c.note
+	opts.Note = c.printNote
 	// The acceptance is printed at once, because the wait that follows may be long.
 	opts.Accepted = func(holders int) error {
 		defer c.noteHolders(network.Record(), node, holders, "the message") // the warning follows the result
@@ -165,7 +165,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 // noteIgnoredRelays warns if the protocol of the network has no use for the value of --relays.
 func (c *cli) noteIgnoredRelays(rec record.Network, relays int) {
 	if protocol := rec.ProtocolInfo(); relays > 1 && !protocol.RelaysDuplicates {
-		c.note("warning: --relays has no effect with protocol %s: the relay limit applies only to protocol flood",
+		c.warn("--relays has no effect with protocol %s: the relay limit applies only to protocol flood",
 			protocol.Name)
 	}
 }
@@ -182,7 +182,7 @@ func (c *cli) noteHolders(rec record.Network, node, holders int, what string) {
 	if rec.Durable {
 		risk = "loses its journal"
 	}
-	c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s", what, text.NodePrefix, node, risk)
+	c.warn("no peer has confirmed %s, which may be lost if %s%d %s", what, text.NodePrefix, node, risk)
 }
 
 // sendLines reports the refusals and the summary of send-message NODE -, which sends the lines of standard input.
@@ -209,7 +209,7 @@ func runSendLines(ctx context.Context, c *cli, to int, opts observe.PublishOptio
 		Topic:    opts.Topic,
 		IsUrgent: opts.IsUrgent,
 		Wait:     opts.Wait,
-		Note:     c.note,
+		Note:     c.printNote,
 		Refused:  l.reportRefusal,
 		Sent:     l.printSummary,
 		Shown: func(accepted, perSecond int) {

@@ -131,11 +131,11 @@ func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, 
 		c.noteRandomSeed(seed.Value)
 	}
 	if len(report.Pending) > 0 {
-		c.noteUnlessJSON("note: %s dead or paused; the change applies after a restart or heal",
+		c.noteUnlessJSON("%s dead or paused; the change applies after a restart or heal",
 			text.NodesAre(report.Pending))
 	}
 	if len(report.Unconfirmed) > 0 {
-		c.note("warning: no peer has confirmed the tags of %s", text.Nodes(report.Unconfirmed))
+		c.warn("no peer has confirmed the tags of %s", text.Nodes(report.Unconfirmed))
 	}
 	if change.TTL != 0 && len(rec.Hosts) > 1 {
 		warnOfClockSpread(ctx, c, network, change.TTL)
@@ -156,7 +156,7 @@ func warnOfClockSpread(ctx context.Context, c *cli, network *cluster.Network, tt
 	clocks := network.Clocks(ctx)
 	minSpread := clocks.Spread - clocks.Uncertainty
 	if minSpread > ttl/10 {
-		c.note("warning: the clocks of the hosts differ by %s, so the tags can expire that much early or late",
+		c.warn("the clocks of the hosts differ by %s, so the tags can expire that much early or late",
 			text.ShortTime(clocks.Spread))
 	}
 }

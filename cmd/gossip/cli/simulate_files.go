@@ -66,7 +66,7 @@ func (o *simulateOptions) saveFigure(c *cli, r *report.Report) error {
 		return err
 	}
 	if o.figure.Note != "" {
-		c.note("warning: %s", o.figure.Note)
+		c.warn("%s", o.figure.Note)
 	}
 	return o.savePlot(c, chart)
 }

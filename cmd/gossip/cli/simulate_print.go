@@ -13,14 +13,14 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 		return c.printJSON(r.Result())
 	case outputCSV:
 		for _, note := range r.CSVNotes() {
-			c.note("%s", note)
+			c.inform("%s", note)
 		}
 		return r.WriteCSV(c.out)
 	case outputText:
 		return r.WriteText(c.page())
 	case outputLaTeX:
 		for _, note := range r.LaTeXNotes() {
-			c.note("%s", note)
+			c.inform("%s", note)
 		}
 		o.noteOmissions(c)
 		return r.WriteLaTeX(c.out)
@@ -33,10 +33,10 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 // noteOmissions says what a table in LaTeX or Markdown leaves out, because it has either runs or points.
 func (o *simulateOptions) noteOmissions(c *cli) {
 	if o.ListsRuns() && o.Per == "" {
-		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
+		c.note("-o %s has no rows for single runs; -o csv has them", c.output)
 	}
 	if o.Per != "" && o.IsGiven("baseline") {
-		c.note("note: with --per run, -o %s has no differences from the baseline; omit --per for them", c.output)
+		c.note("with --per run, -o %s has no differences from the baseline; omit --per for them", c.output)
 	}
 }
 

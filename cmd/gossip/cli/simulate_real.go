@@ -24,9 +24,9 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 
 	isDefault := !o.IsGiven("num-nodes") && strconv.Itoa(maxNodes) == o.Flag("num-nodes").Default
 	if isDefault {
-		c.note("note: starting %d processes, the default; -n or the key num-nodes sets their number", maxNodes)
+		c.note("starting %d processes, the default; -n or the key num-nodes sets their number", maxNodes)
 	} else if maxNodes >= manyProcesses {
-		c.note("note: starting %d processes; gossip simulate takes the same settings, and needs none", maxNodes)
+		c.note("starting %d processes; gossip simulate takes the same settings, and needs none", maxNodes)
 	}
 	return nil
 }

@@ -101,7 +101,7 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, arg
 	}
 
 	if opts.resume && !c.quiet {
-		c.noteUnlessJSON("note: there was no network %q to resume, so this is a new one", c.network)
+		c.noteUnlessJSON("there was no network %q to resume, so this is a new one", c.network)
 	}
 	opts.network.printNotes(c)
 	result := startNetworkResult{
@@ -165,7 +165,7 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 	}
 
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
-		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
+		c.note("--open is ignored: the network uses TLS, and serves callers that have its key")
 	}
 	c.noteResumedFaults(savedFaults)
 	for _, d := range damaged {
@@ -199,7 +199,7 @@ func finishStart(ctx context.Context, c *cli, opts *startNetworkOptions, network
 
 	if opts.foreground {
 		if plotErr != nil {
-			c.note("warning: %s", text.Printable(plotErr.Error()))
+			c.warn("%s", plotErr.Error())
 		}
 		return stayInForeground(ctx, c, network)
 	}

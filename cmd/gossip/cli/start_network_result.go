@@ -67,7 +67,7 @@ func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 		nodecmd.WarnIfOpenBeyondLoopback(c.err, rec.Host)
 	}
 	if rec.HasMembership() && !c.quiet {
-		c.noteUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
+		c.informUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
 			rec.Membership)
 	}
 
@@ -169,13 +169,13 @@ func (c *cli) printNodes(result any, rec record.Network, verb, introFormat strin
 // stayInForeground waits until the user ends the command, and then stops the network. It also returns when
 // another command has stopped the network.
 func stayInForeground(ctx context.Context, c *cli, network *cluster.Network) error {
-	c.note("the network is running; press Ctrl-C to stop it")
+	c.inform("the network is running; press Ctrl-C to stop it")
 	isStopped, err := observe.AwaitEnd(ctx, network)
 	if err != nil {
 		return err
 	}
 	if isStopped {
-		c.note("the network was stopped by another command")
+		c.inform("the network was stopped by another command")
 		return nil
 	}
 

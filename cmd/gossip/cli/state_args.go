@@ -81,7 +81,7 @@ func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.N
 // noteIncomplete warns if a node has not fetched the shared state. It does so with -o json, too.
 func (c *cli) noteIncomplete(node int, incomplete bool) {
 	if incomplete {
-		c.note("warning: the shared state of %s%d may be incomplete: it has reached no peer that has the "+
+		c.warn("the shared state of %s%d may be incomplete: it has reached no peer that has the "+
 			"state since its start, or has no room for that state", text.NodePrefix, node)
 	}
 }

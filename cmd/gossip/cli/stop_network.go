@@ -87,7 +87,7 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 		return err
 	}
 	if machine != "" { // Forget really stops a network of this machine, and then returns no name
-		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
+		c.noteUnlessJSON("the network is only recorded as stopped; no process on %s was ended",
 			text.Printable(machine))
 	}
 	return nil
@@ -105,7 +105,7 @@ func (c *cli) stopAll(ctx context.Context) error {
 	}
 
 	if len(stopped) == 0 && err == nil {
-		c.noteUnlessJSON("no network is running")
+		c.informUnlessJSON("no network is running")
 	}
 	printErr := c.print(stopNetworkResult{Stopped: stopped, all: true})
 	return errors.Join(err, printErr)

@@ -98,8 +98,6 @@ func runTrace(ctx context.Context, c *cli, message string, duplicates bool) erro
 		}
 	}
 
-	for _, note := range traced.Notes() {
-		c.note("%s", note)
-	}
+	c.printNotes(traced.Notes())
 	return err
 }

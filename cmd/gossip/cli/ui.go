@@ -125,7 +125,7 @@ func firstView(c *cli, chosen lessonChoice, preset string, hasNetworkFlag bool) 
 		return url.Values{"show": {"network"}}
 	}
 	if hasNetworkFlag {
-		c.note("note: %v; the web UI will show its first screen instead", err)
+		c.note("%v; the web UI will show its first screen instead", err)
 	}
 	return nil
 }

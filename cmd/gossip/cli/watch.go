@@ -113,7 +113,7 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 		Query: opts.query(),
 		Begun: func(nodes int, unreachable []int) { opts.noteStart(c, nodes, unreachable) },
 		Tell:  func(events []observe.Event) error { return printEvents(c, rec, events) },
-		Over:  func() { c.note("the network was stopped by another command") },
+		Over:  func() { c.inform("the network was stopped by another command") },
 	})
 	if errors.Is(err, syscall.EPIPE) { // the output is a closed pipe
 		c.out.Reset(io.Discard) // clear the writer's error, so that the last flush succeeds
@@ -127,9 +127,9 @@ func (o watchOptions) noteStart(c *cli, nodes int, unreachable []int) {
 	if o.duration > 0 {
 		until = "for " + o.duration.String()
 	}
-	c.note("watching %s of network %q %s", text.Count(nodes, "node"), c.network, until)
+	c.inform("watching %s of network %q %s", text.Count(nodes, "node"), c.network, until)
 	if len(unreachable) > 0 {
-		c.note("note: no response from %s", text.Nodes(unreachable))
+		c.note("no response from %s", text.Nodes(unreachable))
 	}
 }
 

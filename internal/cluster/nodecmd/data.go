@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/cluster/handover"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
@@ -59,11 +59,12 @@ func (o *Options) readExamples(stderr io.Writer) error {
 	o.keepShare(file.Set)
 
 	if source.Path != "" {
-		fmt.Fprintf(stderr, "note: %s has %s\n", text.Printable(source.Path), file.Summary())
+		fmt.Fprintln(stderr, note.Newf("%s has %s", source.Path, file.Summary()).Line())
 	}
 	if !o.inherit && d.share == 0 && o.ID > o.Nodes {
-		fmt.Fprintf(stderr, "warning: this node gets no training rows, because its ID is above --num-nodes %d; "+
-			"choose its share with --data-share, from 1 to %[1]d\n", o.Nodes)
+		warning := note.Warningf("this node gets no training rows, because its ID is above --num-nodes %d; "+
+			"choose its share with --data-share, from 1 to %[1]d", o.Nodes)
+		fmt.Fprintln(stderr, warning.Line())
 	}
 	return nil
 }

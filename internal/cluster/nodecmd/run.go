@@ -12,6 +12,7 @@ import (
 	"runtime/debug"
 	"syscall"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/cluster/handover"
@@ -80,8 +81,8 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 // runByHand runs a node that the user has started directly. It prints the notes about the settings, and also keyNote
 // if there is one.
 func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []string, keyNote string) (err error) {
-	for _, note := range notes {
-		fmt.Fprintln(stderr, "note:", note)
+	for _, n := range note.Of(note.General, notes...) {
+		fmt.Fprintln(stderr, n.Line())
 	}
 
 	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
@@ -101,15 +102,16 @@ func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []strin
 	}
 
 	if keyNote != "" {
-		fmt.Fprintln(stderr, "note:", keyNote)
+		fmt.Fprintln(stderr, note.Note{Text: keyNote}.Line())
 	}
 	if o.Open {
 		WarnIfOpenBeyondLoopback(stderr, o.Listener.Addr().(*net.TCPAddr).IP.String())
 	}
 	if o.Protocol.HasMembership() && o.StartID == "" {
-		fmt.Fprintln(stderr, "warning: without --run, this node can merge separate groups of nodes, with "+
-			"their messages and shared state; give all nodes of a network the same --run TOKEN, and each "+
+		warning := note.Warningf("without --run, this node can merge separate groups of nodes, with " +
+			"their messages and shared state; give all nodes of a network the same --run TOKEN, and each " +
 			"network its own")
+		fmt.Fprintln(stderr, warning.Line())
 	}
 
 	err = n.Run(ctx)
@@ -243,6 +245,7 @@ func listenError(err error, addr string) error {
 // WarnIfOpenBeyondLoopback warns about --open at an address that other machines can reach.
 func WarnIfOpenBeyondLoopback(stderr io.Writer, host string) {
 	if !node.IsLoopback(host) {
-		fmt.Fprintf(stderr, "warning: anyone who can reach %s can read, change and stop the network\n", host)
+		warning := note.Warningf("anyone who can reach %s can read, change and stop the network", host)
+		fmt.Fprintln(stderr, warning.Line())
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -46,7 +47,7 @@ type LineOptions struct {
 	IsUrgent bool                 // see gossip.Priority
 	Wait     *observe.WaitOptions // nil: do not wait for other nodes
 
-	Note func(format string, args ...any) // see observe.OriginOptions
+	Note func(note.Note) // see observe.OriginOptions
 
 	// Refused is called for each refused line. The other lines are still published.
 	Refused func(line int, why error)

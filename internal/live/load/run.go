@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -25,7 +26,7 @@ const replyTimeout = 4 * time.Second
 // A run checks the nodes, publishes messages, waits for them to spread, and counts their deliveries.
 type run struct {
 	network Network
-	note    func(string, ...any)
+	note    func(note.Note)
 	plan    Plan
 	nodes   []*target // the nodes that replied before the load, ascending by ID
 	origins []*target // the nodes at which messages are published
@@ -38,13 +39,13 @@ type run struct {
 }
 
 // Run publishes messages in a network, and measures the network until all messages have arrived or ctx ends.
-func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)) (Result, error) {
+func Run(ctx context.Context, network Network, p Plan, notify func(note.Note)) (Result, error) {
 	if err := network.Record().SpreadsMessages(); err != nil {
 		return Result{}, err
 	}
 
 	p.isRandom = network.Record().NodeSettings().Compress
-	r := &run{network: network, note: note, plan: p, messages: messageTable{}}
+	r := &run{network: network, note: notify, plan: p, messages: messageTable{}}
 	room, err := r.checkNodes(ctx)
 	if err != nil {
 		return Result{}, err
@@ -67,7 +68,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		return 0, err
 	}
 	if r.network.Record().NodeSettings().Retain > 0 {
-		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
+		r.note(note.Newf("messages that the nodes discard during the run (--retain) count as missing"))
 	}
 
 	storeLimit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
@@ -78,7 +79,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 			if info.ID == r.plan.From {
 				return 0, info.Problem
 			}
-			r.note("note: node %d is %s and is excluded", info.ID, info.State)
+			r.note(note.Newf("node %d is %s and is excluded", info.ID, info.State))
 			continue
 		}
 
@@ -119,7 +120,7 @@ func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
 	if len(byzantine) == 0 || len(byzantine) == len(infos) {
 		return infos
 	}
-	r.note("note: %s Byzantine and not counted", text.NodesAre(byzantine))
+	r.note(note.Newf("%s Byzantine and not counted", text.NodesAre(byzantine)))
 	return slices.DeleteFunc(infos, func(n cluster.NodeInfo) bool { return slices.Contains(byzantine, n.ID) })
 }
 
@@ -161,12 +162,12 @@ func (r *run) warnOfFailedNodes() {
 		case !r.usage.live[n.id]:
 			exited = append(exited, n.id)
 		case n.err != nil:
-			r.note("warning: %s", text.Printable(n.err.Error()))
+			r.note(note.Warningf("%s", n.err.Error()))
 		}
 	}
 
 	if len(exited) > 0 {
-		r.note("warning: %s exited during the benchmark; only live nodes count", text.Nodes(exited))
+		r.note(note.Warningf("%s exited during the benchmark; only live nodes count", text.Nodes(exited)))
 	}
 }
 
@@ -174,7 +175,7 @@ func (r *run) warnOfFailedNodes() {
 func (r *run) awaitTimers(ctx context.Context) time.Time {
 	// One moment without pending messages is not enough, because an announcement may be in flight at that moment.
 	const calm = 2 * time.Second
-	r.note("note: waiting for the timers of the protocol; --timeout sets a limit")
+	r.note(note.Newf("waiting for the timers of the protocol; --timeout sets a limit"))
 
 	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
 	defer cancel()
@@ -234,7 +235,7 @@ func (r *run) publishAll(ctx context.Context) (end time.Time, err error) {
 
 // warnByReason writes one warning for each group of nodes for which errorOf returns the same error. what says what
 // the nodes are doing, such as "refusing messages".
-func warnByReason(note func(string, ...any), what string, all []*target, errorOf func(*target) error) {
+func warnByReason(notify func(note.Note), what string, all []*target, errorOf func(*target) error) {
 	const maxReasons = 10   // in a large network, each node may have its own reason
 	const otherReasons = "" // stands for all reasons beyond the first maxReasons
 
@@ -258,10 +259,10 @@ func warnByReason(note func(string, ...any), what string, all []*target, errorOf
 	}
 
 	for _, reason := range reasons {
-		note("warning: %s %s: %s", text.NodesAre(nodesByReason[reason]), what, text.Printable(reason))
+		notify(note.Warningf("%s %s: %s", text.NodesAre(nodesByReason[reason]), what, reason))
 	}
 	if others := nodesByReason[otherReasons]; others != nil {
-		note("warning: %s %s, for other reasons", text.NodesAre(others), what)
+		notify(note.Warningf("%s %s, for other reasons", text.NodesAre(others), what))
 	}
 }
 

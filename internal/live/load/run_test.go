@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
 
@@ -15,12 +16,12 @@ import (
 // Nodes with the same reason are named together.
 func TestComplaints(t *testing.T) {
 	var notes strings.Builder
-	note := func(format string, args ...any) { fmt.Fprintf(&notes, format+"\n", args...) }
+	notify := func(n note.Note) { fmt.Fprintln(&notes, n.Line()) }
 	refusal := func(n *target) error { return n.refusal }
-	warnByReason(note, "refusing messages", []*target{{id: 1}}, refusal)
+	warnByReason(notify, "refusing messages", []*target{{id: 1}}, refusal)
 	assert.Empty(t, notes.String())
 	full := errors.New("full")
-	warnByReason(note, "refusing messages", []*target{
+	warnByReason(notify, "refusing messages", []*target{
 		{id: 1, refusal: full}, {id: 2, refusal: full}, {id: 3, refusal: full},
 		{id: 4, refusal: errors.New("node 4 is stopping")}, {id: 5},
 		{id: 6, refusal: errors.New("full")}, {id: 8, refusal: errors.New("\x1b[31m")},
@@ -37,8 +38,8 @@ func TestComplaintsOfManyKinds(t *testing.T) {
 	for node := 1; node <= 14; node++ {
 		nodes = append(nodes, &target{id: node, refusal: fmt.Errorf("node %d is stopping", node)})
 	}
-	note := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
-	warnByReason(note, "refusing messages", nodes, func(n *target) error { return n.refusal })
+	notify := func(n note.Note) { lines = append(lines, n.Line()) }
+	warnByReason(notify, "refusing messages", nodes, func(n *target) error { return n.refusal })
 	assert.Len(t, lines, 11)
 	assert.Equal(t, "warning: nodes 11..14 are refusing messages, for other reasons", lines[10])
 }

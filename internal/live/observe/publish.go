@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -15,12 +16,12 @@ import (
 
 // PublishOptions say how a message is published.
 type PublishOptions struct {
-	Relays   int                              // the relay limit of the message
-	Topic    string                           // may be empty
-	IsUrgent bool                             // see gossip.Priority
-	Wait     *WaitOptions                     // nil: do not wait for other nodes
-	Accepted func(holders int) error          // called when the node has accepted the message; required
-	Note     func(format string, args ...any) // see OriginOptions
+	Relays   int                     // the relay limit of the message
+	Topic    string                  // may be empty
+	IsUrgent bool                    // see gossip.Priority
+	Wait     *WaitOptions            // nil: do not wait for other nodes
+	Accepted func(holders int) error // called when the node has accepted the message; required
+	Note     func(note.Note)         // see OriginOptions
 }
 
 // OriginOptions say what is going to be published at a node.
@@ -30,7 +31,7 @@ type OriginOptions struct {
 	Wait     *WaitOptions // nil: do not wait for other nodes
 
 	// Note reports the nodes that are not counted or cannot be reached. It is required with Topic or Wait.
-	Note func(format string, args ...any)
+	Note func(note.Note)
 }
 
 // Published is a message that a node has accepted.

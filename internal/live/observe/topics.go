@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -89,7 +90,7 @@ func checkSubscribers(ctx context.Context, p paths, origin *client.Client, o Ori
 		return fmt.Errorf("query node %d: %w", id, err)
 	}
 	if warning := p.topicWarning(id, peers); warning != "" {
-		o.Note("warning: %s", warning)
+		o.Note(note.Warningf("%s", warning))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -119,17 +120,15 @@ func askAllForMessage(ctx context.Context, network *cluster.Network, query strin
 }
 
 // Notes says what the trace lacks.
-func (t *Traced) Notes() (notes []string) {
+func (t *Traced) Notes() (notes note.List) {
 	if len(t.Unanswered) > 0 {
-		notes = append(notes, fmt.Sprintf("note: %s alive but not responding, and counted as not reached",
-			text.NodesAre(t.Unanswered)))
+		notes.Add(note.Newf("%s alive but not responding, and counted as not reached", text.NodesAre(t.Unanswered)))
 	}
 	if len(t.Dead) > 0 {
-		notes = append(notes, fmt.Sprintf("note: %s dead and not counted", text.NodesAre(t.Dead)))
+		notes.Add(note.Newf("%s dead and not counted", text.NodesAre(t.Dead)))
 	}
 	if t.FromFirstArrival {
-		notes = append(notes,
-			"note: the origin's clock offset is unknown, so times are relative to the first arrival")
+		notes.Add(note.Newf("the origin's clock offset is unknown, so times are relative to the first arrival"))
 	}
 	return notes
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/base/wait"
@@ -70,7 +71,7 @@ type Waiter struct {
 	network *cluster.Network
 	clients []nodeClient // the connections to the live honest nodes
 	clocks  *cluster.Clocks
-	note    func(format string, args ...any) // see OriginOptions.Note
+	note    func(note.Note) // see OriginOptions.Note
 
 	byzantine []int // the live Byzantine nodes, which are not among the clients
 
@@ -84,7 +85,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 		return nil, err
 	}
 	if len(dead) > 0 {
-		o.Note("note: %s dead and not counted", text.NodesAre(dead))
+		o.Note(note.Newf("%s dead and not counted", text.NodesAre(dead)))
 	}
 
 	w := &Waiter{WaitOptions: *o.Wait, topic: o.Topic, network: network, clocks: network.Clocks(ctx), note: o.Note}
@@ -108,12 +109,12 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 			WithHint("gossip heal clears the faults")
 	}
 	if len(w.byzantine) > 0 {
-		o.Note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
+		o.Note(note.Newf("%s Byzantine and not counted", text.NodesAre(w.byzantine)))
 	}
 
 	corrupts := func(id int) bool { return rec.Conduct(id).Forwarding() == gossip.Corrupts }
 	if !rec.NodeSettings().Signed && slices.ContainsFunc(w.byzantine, corrupts) {
-		o.Note("note: without --signed, a node with a changed text counts as reached; gossip trace lists them")
+		o.Note(note.Newf("without --signed, a node with a changed text counts as reached; gossip trace lists them"))
 	}
 	return w, nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 )
@@ -57,6 +58,6 @@ func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.awaited)
 	t.hasTooFewPaths = areTooMany(cutOffAfterFaults)
 	if !t.hasTooFewPaths {
-		w.note("warning: %s; waiting up to %v for a fault to end", noPathText(cutOff, origin), w.Timeout)
+		w.note(note.Warningf("%s; waiting up to %v for a fault to end", noPathText(cutOff, origin), w.Timeout))
 	}
 }

@@ -86,13 +86,13 @@ func (r *Report) allCaveats() []caveat {
 }
 
 // caveats returns a note for each caveat that applies to some value of the shown metrics.
-func (r *Report) caveats(shown []string) (notes []note) {
+func (r *Report) caveats(shown []string) (notes []cellNote) {
 	for _, c := range r.allCaveats() {
 		cells := r.cellsOf(c, shown)
 		if len(cells) == 0 {
 			continue
 		}
-		notes = append(notes, note{
+		notes = append(notes, cellNote{
 			text:       strings.Replace(c.text, "METRICS", metricsText(cells), 1),
 			hint:       c.hint,
 			importance: changesReading,

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
@@ -99,8 +100,8 @@ func (r *Report) runsText() string {
 // missedNodesText returns the end of a caption if the metrics count only the nodes that were reached, and many were
 // not. Otherwise it returns "".
 func (r *Report) missedNodesText(metrics []measure.Metric) (ending string) {
-	for _, note := range r.missedNodesNotes(scenario.MetricNames(metrics)...) {
-		ending += " Note: " + note + "."
+	for _, missed := range r.missedNodesNotes(scenario.MetricNames(metrics)...) {
+		ending += " " + note.Note{Text: missed}.Sentence()
 	}
 	return ending
 }

@@ -24,7 +24,7 @@ type gap struct {
 }
 
 // missingValueNotes returns a note for each reason why runs lack a value of a shown metric.
-func (r *Report) missingValueNotes(shown []string) (notes []note) {
+func (r *Report) missingValueNotes(shown []string) (notes []cellNote) {
 	var gaps []gap
 	cells := make(map[gap][]cell)
 	for i, p := range r.Points {
@@ -46,7 +46,7 @@ func (r *Report) missingValueNotes(shown []string) (notes []note) {
 			subject += " in some " + g.part
 		}
 		sentence := "no value for " + subject + ": " + g.reason
-		notes = append(notes, note{text: sentence, importance: explainsEmpty, cells: cells[g]})
+		notes = append(notes, cellNote{text: sentence, importance: explainsEmpty, cells: cells[g]})
 	}
 	return notes
 }

@@ -18,8 +18,8 @@ const (
 	background                       // the note adds a fact that few readers need
 )
 
-// A note is a sentence about the results. A note with cells is a caveat about these cells alone.
-type note struct {
+// A cellNote is a sentence about the results. A note with cells is a caveat about these cells alone.
+type cellNote struct {
 	text       string
 	hint       string // what to do next; "" if there is nothing to add to the text
 	importance importance
@@ -34,7 +34,7 @@ type cell struct {
 }
 
 // String returns the text of the note with its hint.
-func (n note) String() string {
+func (n cellNote) String() string {
 	if n.hint == "" {
 		return n.text
 	}
@@ -42,7 +42,7 @@ func (n note) String() string {
 }
 
 // points returns the indexes of the points that the note has cells of, ascending.
-func (n note) points() (indexes []int) {
+func (n cellNote) points() (indexes []int) {
 	for _, c := range n.cells {
 		indexes = append(indexes, c.point)
 	}
@@ -66,15 +66,15 @@ func metricsText(cells []cell) string {
 }
 
 // newNotes makes a note of each text.
-func newNotes(level importance, texts ...string) (notes []note) {
+func newNotes(level importance, texts ...string) (notes []cellNote) {
 	for _, each := range texts {
-		notes = append(notes, note{text: text.Printable(each), importance: level})
+		notes = append(notes, cellNote{text: text.Printable(each), importance: level})
 	}
 	return notes
 }
 
 // notes returns all notes for a reader of the shown metrics, the most important first.
-func (r *Report) notes(shown []string) []note {
+func (r *Report) notes(shown []string) []cellNote {
 	d := r.design
 	notes := slices.Concat(
 		r.missingValueNotes(shown),
@@ -86,12 +86,12 @@ func (r *Report) notes(shown []string) []note {
 		newNotes(changesReading, d.CompressionNotes()...),
 		newNotes(background, r.backgroundNotes(shown)...),
 	)
-	slices.SortStableFunc(notes, func(a, b note) int { return int(a.importance - b.importance) })
+	slices.SortStableFunc(notes, func(a, b cellNote) int { return int(a.importance - b.importance) })
 	return notes
 }
 
 // settingNotes returns the notes that follow from the settings alone.
-func (r *Report) settingNotes() []note {
+func (r *Report) settingNotes() []cellNote {
 	d := r.design
 	texts := slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)
 	notes := newNotes(changesReading, texts...)
@@ -103,13 +103,13 @@ func (r *Report) settingNotes() []note {
 
 // notesWithoutHead is like notes, for the formats that lack the head of the text. It adds what the head says about the
 // origin.
-func (r *Report) notesWithoutHead(shown []string) []note {
+func (r *Report) notesWithoutHead(shown []string) []cellNote {
 	notes := r.notes(shown)
 	return slices.Insert(notes, countExplanations(notes), r.originNotes(shown)...)
 }
 
 // countExplanations counts the notes that explain empty results. They come first in a sorted list.
-func countExplanations(notes []note) (count int) {
+func countExplanations(notes []cellNote) (count int) {
 	for _, n := range notes {
 		if n.importance == explainsEmpty {
 			count++
@@ -119,7 +119,7 @@ func countExplanations(notes []note) (count int) {
 }
 
 // isAboutSomePoints reports whether a note is a caveat about some points with runs, but not about all of them.
-func (r *Report) isAboutSomePoints(n note) bool {
+func (r *Report) isAboutSomePoints(n cellNote) bool {
 	withRuns := 0
 	for _, p := range r.Points {
 		if len(p.Runs) > 0 {
@@ -131,7 +131,7 @@ func (r *Report) isAboutSomePoints(n note) bool {
 
 // unmarkedText returns a note for a format without marks. It says how many points a caveat concerns. With rows,
 // which never have marks, it names a single point.
-func (r *Report) unmarkedText(n note) string {
+func (r *Report) unmarkedText(n cellNote) string {
 	if !r.isAboutSomePoints(n) {
 		return n.String()
 	}
@@ -142,10 +142,10 @@ func (r *Report) unmarkedText(n note) string {
 }
 
 // footnotes are the caveats about some rows of a table. The mark of each is a letter: a, b and so on.
-type footnotes []note
+type footnotes []cellNote
 
 // splitFootnotes separates the notes that become footnotes from the others.
-func (r *Report) splitFootnotes(notes []note) (marked footnotes, others []note) {
+func (r *Report) splitFootnotes(notes []cellNote) (marked footnotes, others []cellNote) {
 	if r.design.Scenario.Per != "" { // a mark would be repeated in every row of its point
 		return nil, notes
 	}
@@ -191,7 +191,7 @@ func (f footnotes) write(page text.Page) {
 
 // noteLines returns the most important notes, wrapped for a terminal, and then a line that counts the others. It shows
 // all notes that explain empty results, even if there are more than text.MaxNotes.
-func (r *Report) noteLines(notes []note) []string {
+func (r *Report) noteLines(notes []cellNote) []string {
 	var texts []string
 	for _, n := range notes {
 		texts = append(texts, r.unmarkedText(n))

@@ -51,7 +51,7 @@ func (r *Report) originRow(shown []string) string {
 
 // originNotes returns a note if an attack has changed the default origin, or if the origin has far more or far fewer
 // peers than the average node.
-func (r *Report) originNotes(shown []string) []note {
+func (r *Report) originNotes(shown []string) []cellNote {
 	if r.hasOriginOfAttack(shown) {
 		return newNotes(changesReading, "the origin is "+originOfAttack)
 	}
@@ -61,7 +61,7 @@ func (r *Report) originNotes(shown []string) []note {
 	if !isFixed || degrees == "" {
 		return nil
 	}
-	return []note{{
+	return []cellNote{{
 		text:       "the origin, " + origin + ", is not typical: it has " + degrees,
 		hint:       randomOriginHint,
 		importance: changesReading,

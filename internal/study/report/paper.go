@@ -64,7 +64,7 @@ func (r *Report) paperTable() (t paperTable) {
 }
 
 // caption returns the sentences of a caption. values says what the numbers of the table are.
-func (r *Report) caption(values string, notes []note) []string {
+func (r *Report) caption(values string, notes []cellNote) []string {
 	settings := fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.subtitle()),
 		r.design.Scenario.Seed.Value, text.Printable(r.design.Version))
 	caption := []string{settings, values}

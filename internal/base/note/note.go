@@ -1,0 +1,77 @@
+package note
+
+import (
+	"fmt"
+
+	"gossip/internal/base/text"
+)
+
+// A Note is a remark for the user. Most notes need only a text.
+type Note struct {
+	Text       string // a sentence in lower case and without a period; it may quote the user's input unescaped
+	Hint       string // what to do next; "" if there is nothing to add to the text
+	Kind       Kind
+	Importance Importance
+}
+
+// Kind says what a note is about. A kind exists only if some output places its notes differently from all others.
+type Kind int
+
+// The kinds form three groups: remarks on the results, readings of the input, and adaptations of the settings.
+const (
+	General Kind = iota // anything that has no other kind
+	Model               // a limit of the model or of a metric
+	Refused             // a value that the modeled system would refuse
+	Unused              // something that the user has given has no effect
+
+	Arguments // how the command line and the scenario file were read
+	Graph     // how the graph file was read
+	Latency   // where the latencies come from, and how gaps were filled
+	Data      // the summary of the training data
+
+	Default // the default topology or a setting of a preset was replaced
+	Param   // the value of a parameter was changed to fit the others
+)
+
+// Importance ranks notes. A lower value is more important.
+type Importance int
+
+// The zero value is ChangesReading.
+const (
+	Warning        Importance = iota - 2 // the outcome is probably not what the user wants
+	ExplainsEmpty                        // the note says why a value is missing, or why a fault did nothing
+	ChangesReading                       // without the note, a reader could draw a wrong conclusion
+	Background                           // the note adds a fact that few readers need
+)
+
+// Newf returns a general note with a formatted text.
+func Newf(format string, args ...any) Note { return Note{Text: fmt.Sprintf(format, args...)} }
+
+// Warningf returns a warning with a formatted text.
+func Warningf(format string, args ...any) Note {
+	return Note{Text: fmt.Sprintf(format, args...), Importance: Warning}
+}
+
+// IsWarning reports whether the note has the highest importance.
+func (n Note) IsWarning() bool { return n.Importance == Warning }
+
+// String returns the text with its hint. Like Line and Sentence, it escapes control characters.
+func (n Note) String() string {
+	if n.Hint == "" {
+		return text.Printable(n.Text)
+	}
+	return text.Printable(n.Text + "; " + n.Hint)
+}
+
+// Line returns the note with its label, for a terminal.
+func (n Note) Line() string { return n.label() + n.String() }
+
+// Sentence returns the note with its label, for a caption. It omits the hint, which is of no use to a paper's reader.
+func (n Note) Sentence() string { return text.Capitalized(n.label()) + text.Printable(n.Text) + "." }
+
+func (n Note) label() string {
+	if n.IsWarning() {
+		return "warning: "
+	}
+	return "note: "
+}
