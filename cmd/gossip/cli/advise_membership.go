@@ -184,7 +184,7 @@ func runMembershipAdvice(ctx context.Context, c *cli, given *scenario.Scenario, 
 		return err
 	}
 
-	c.noteEach(advice.Notes...)
+	c.printNotes(advice.Notes)
 	if err := c.print(advice); err != nil {
 		return err
 	}

@@ -2,17 +2,13 @@ package cli
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
-	"gossip/internal/core/gossip"
 	"gossip/internal/live/realrun"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -133,21 +129,13 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 
 // printNotes says how the settings were understood. Text gets only the most important notes, and JSON all.
 func (o *compareOptions) printNotes(c *cli) {
-	workload := gossip.Workload{
-		Nodes:        o.Nodes,
-		Messages:     min(o.Load.Count, 1), // the messages are published one at a time
-		Size:         o.Load.Size,
-		LosesPackets: o.Links.LosesPackets(),
-		ChangesTexts: o.Faults.Has(fault.Corrupt) && !o.Node.Signed,
-	}
-	caveats := slices.Concat(o.Protocol.Notes(workload), o.network.sweep.Notes)
-	notes := o.network.notes(c, caveats)
+	notes := o.network.notes()
 	if c.wantsJSON() {
-		c.noteEach(notes...)
+		c.printNotes(notes)
 		return
 	}
 
-	for _, line := range text.NoteLines(notes, text.MaxNotes) {
+	for _, line := range notes.Brief() {
 		c.inform("%s", line)
 	}
 	notePresetSettings(c, &o.network.Preset, o.network.Topology)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -72,7 +73,9 @@ and marked with "about", unless you pass --exact.
 			if err != nil {
 				return err
 			}
-			noteGraphFile(c, topology.FileInfo{Remark: r.FileNote}) // a Remark alone is printed as it is
+			if !c.wantsJSON() { // JSON has the field file_note
+				c.printNotes(note.Of(note.Graph, r.FileNote))
+			}
 			return c.print(r)
 		},
 		ValidArgsFunction: completeTopology,

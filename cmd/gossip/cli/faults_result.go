@@ -82,7 +82,6 @@ func (c *cli) noteLoss(rec record.Network) {
 func (c *cli) noteResumedFaults(saved []record.Fault) {
 	for _, f := range saved {
 		switch {
-		case c.quiet:
 		case !f.OutlastsStop():
 			c.noteUnlessJSON("the fault %s has ended with the stop of the network", f.Quoted())
 		case f.IsInjected():

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
@@ -155,7 +156,7 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
-	noteGraphFile(c, graph.FileInfo())
+	c.printNotes(note.Of(note.Graph, graph.FileInfo().Note()))
 	return graph, nil
 }
 

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/base/note"
@@ -10,7 +11,6 @@ import (
 	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
-	"gossip/topology"
 )
 
 // printf prints a part of the result. A write error is reported by the next flush.
@@ -87,8 +87,14 @@ func (c *cli) informUnlessJSON(format string, args ...any) {
 	}
 }
 
-// printNote prints a note or a warning on stderr.
+// printNote prints a note or a warning on stderr. --quiet omits the notes that only describe the network. It keeps
+// those that say that the user's settings or data were not taken as they were given.
 func (c *cli) printNote(n note.Note) {
+	describing := []note.Kind{note.General, note.Model, note.Graph, note.Latency, note.Default}
+	isOptional := slices.Contains(describing, n.Kind) && !n.IsWarning()
+	if c.quiet && isOptional {
+		return
+	}
 	c.inform("%s", n.Line())
 }
 
@@ -105,6 +111,11 @@ func (c *cli) warn(format string, args ...any) { c.printNote(note.Warningf(forma
 // note prints a general note.
 func (c *cli) note(format string, args ...any) { c.printNote(note.Newf(format, args...)) }
 
+// noteUnused prints a note that something that the user has asked for has no effect.
+func (c *cli) noteUnused(format string, args ...any) {
+	c.printNote(note.Note{Text: fmt.Sprintf(format, args...), Kind: note.Unused})
+}
+
 // noteEach prints each text as a general note.
 func (c *cli) noteEach(texts ...string) { c.printNotes(note.Of(note.General, texts...)) }
 
@@ -117,8 +128,8 @@ func (c *cli) noteUnlessJSON(format string, args ...any) {
 
 // noteDead says that dead nodes get a change later.
 func (c *cli) noteDead(dead []int) {
-	if len(dead) > 0 {
-		c.noteUnlessJSON("%s dead; the change applies after a restart", text.NodesAre(dead))
+	if len(dead) > 0 && !c.wantsJSON() {
+		c.noteUnused("%s dead; the change applies after a restart", text.NodesAre(dead))
 	}
 }
 
@@ -139,13 +150,6 @@ func (c *cli) noteDamage(node int, damage string) {
 		c.warn("the journal of %s%d was damaged: %s; "+
 			"the node fetches the missing data if a peer has it",
 			text.NodePrefix, node, damage)
-	}
-}
-
-// noteGraphFile says how a graph differs from the file that it was read from, such as in the IDs of its nodes.
-func noteGraphFile(c *cli, file topology.FileInfo) {
-	if note := file.Note(); note != "" && !c.quiet {
-		c.noteUnlessJSON("%s", note)
 	}
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
 )
@@ -41,9 +42,7 @@ place that has its name, and the other nodes get the remaining places and names 
 			}
 
 			given.noteSeed(c)
-			if note := network.Record().File.Note; note != "" && !c.quiet {
-				c.noteUnlessJSON("%s", note)
-			}
+			c.printNotes(note.Of(note.Graph, network.Record().File.Note))
 			if report.AreDeadLeftOut {
 				c.warn("%s dead and left without peers, because this topology fits only the live nodes; "+
 					"gossip connect adds a link", text.NodesAre(report.Dead))

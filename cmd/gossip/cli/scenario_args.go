@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -135,49 +136,19 @@ func (a *networkArgs) checkOverwrite(flag, output string, otherInputs ...string)
 
 // printNotes says how the settings were understood.
 func (a *networkArgs) printNotes(c *cli) {
-	var caveats []string
-	if !c.wantsJSON() {
-		caveats = a.sweep.Notes
-	}
-	c.noteEach(a.notes(c, caveats)...)
-
+	c.printNotes(a.notes())
 	if !c.quiet {
 		notePresetSettings(c, &a.Preset, a.Topology)
 		a.noteSeed(c)
 	}
 }
 
-// notes returns the printable notes, the most important first: how the input was read, what distorts or limits the
-// results, and which settings were ignored or adapted. caveats are the notes of the command on its results.
-func (a *networkArgs) notes(c *cli, caveats []string) (notes []string) {
-	add := func(isWanted bool, texts ...string) {
-		for _, note := range texts {
-			if isWanted && note != "" {
-				notes = append(notes, text.Printable(note))
-			}
-		}
-	}
-
-	const always = true
-	unlessQuiet := !c.quiet
-	add(unlessQuiet && !c.wantsJSON(), a.graph.FileInfo().Note()) // JSON has the field file_ids
-	add(always, a.InputNotes...)
-	add(unlessQuiet, a.sweep.NetworkNotes...)
-	add(unlessQuiet, caveats...)
-	add(always, a.sweep.UnusedNotes...)
-	add(always, a.sweep.ParamNotes...)
-	add(unlessQuiet, a.Preset.Notes...)
-	add(unlessQuiet, a.sweep.TopologyNote)
-	add(always, a.dataNote())
-	return notes
-}
-
-// dataNote describes the training data. It returns "" if there is none.
-func (a *networkArgs) dataNote() string {
-	if a.setup.Data == nil {
-		return ""
-	}
-	return cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary
+// notes returns all notes, the most important first: how the input was read, what distorts or limits the results, and
+// which settings were ignored or adapted.
+func (a *networkArgs) notes() note.List {
+	notes := a.sweep.Notes.StartingWith(note.Graph, note.Arguments, note.Latency, note.Model, note.General,
+		note.Unused, note.Param, note.Refused, note.Default)
+	return notes.Ranked()
 }
 
 // notePreset prints how a preset was adapted, and the settings that it has chosen.

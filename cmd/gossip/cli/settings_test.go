@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/dataset"
@@ -169,7 +170,7 @@ func receiveSweep(cmd *cobra.Command, c settings.Command) (*settings.Given, func
 			got = append(got, cfg)
 		}
 		return append(got, d.Runs, d.Baseline, o.Metrics, o.IsOn("every-run"), o.IsOn("trace-hash")),
-			append(d.UnusedNotes, d.NetworkNotes...), nil
+			d.Notes.Only(note.Unused, note.Latency).Strings(), nil
 	}
 }
 
@@ -193,7 +194,7 @@ func receiveNetwork(cmd *cobra.Command, c settings.Command) (*settings.Given, fu
 			got = append(got, a.FaultTexts())
 		}
 		return got,
-			append(a.sweep.UnusedNotes, a.sweep.NetworkNotes...), nil
+			a.sweep.Notes.Only(note.Unused, note.Latency).Strings(), nil
 	}
 }
 

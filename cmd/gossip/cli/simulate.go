@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/model/flags"
@@ -225,7 +226,9 @@ func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.D
 	if err != nil {
 		return err
 	}
-	c.noteEach(slices.Concat(o.InputNotes, d.Adaptations(), d.ParamWarnings)...)
+
+	// The page has all notes. The terminal repeats those about the command line.
+	c.printNotes(d.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
 	return o.webUI.open(ctx, c, web.Options{}, query)
 }
 
@@ -327,11 +330,13 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	case hasHead: // the head of the text has the adaptations and the readings
 	case c.wantsJSON():
 		// A script may never look at the notes in the JSON, so the notes that affect every result are printed too.
-		c.noteEach(slices.Concat(o.InputNotes, d.Adaptations(), d.ParamWarnings, d.NetworkNotes, d.UnusedNotes)...)
+		notes := d.Notes.Without(note.General, note.Model, note.Graph, note.Data)
+		c.printNotes(notes.StartingWith(note.Arguments, note.Default, note.Param, note.Refused, note.Latency))
 	case o.shard.Count > 0:
-		c.noteEach(slices.Concat(d.Adaptations(), d.Readings(), d.ParamWarnings, d.UnusedNotes, d.Notes)...)
-	default:
-		c.noteEach(slices.Concat(d.Adaptations(), d.Readings())...)
+		first := append(report.HeadKinds(), note.Refused, note.Unused)
+		c.printNotes(d.Notes.StartingWith(first...))
+	default: // the other notes follow with the results
+		c.printNotes(d.Notes.Only(report.HeadKinds()...))
 	}
 }
 

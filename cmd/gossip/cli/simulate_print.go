@@ -12,15 +12,15 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 		}
 		return c.printJSON(r.Result())
 	case outputCSV:
-		for _, note := range r.CSVNotes() {
-			c.inform("%s", note)
+		for _, line := range r.CSVNotes() {
+			c.inform("%s", line)
 		}
 		return r.WriteCSV(c.out)
 	case outputText:
 		return r.WriteText(c.page())
 	case outputLaTeX:
-		for _, note := range r.LaTeXNotes() {
-			c.inform("%s", note)
+		for _, line := range r.LaTeXNotes() {
+			c.inform("%s", line)
 		}
 		o.noteOmissions(c)
 		return r.WriteLaTeX(c.out)

@@ -100,7 +100,7 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, arg
 		return err
 	}
 
-	if opts.resume && !c.quiet {
+	if opts.resume {
 		c.noteUnlessJSON("there was no network %q to resume, so this is a new one", c.network)
 	}
 	opts.network.printNotes(c)
@@ -165,7 +165,7 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 	}
 
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
-		c.note("--open is ignored: the network uses TLS, and serves callers that have its key")
+		c.noteUnused("--open is ignored: the network uses TLS, and serves callers that have its key")
 	}
 	c.noteResumedFaults(savedFaults)
 	for _, d := range damaged {

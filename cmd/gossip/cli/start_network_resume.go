@@ -101,7 +101,7 @@ func (c *cli) noteIfHealed(given settingTexts, name string, saved record.Network
 	links := settings.ParseLinks(param.Setting{Name: name, Value: given[name]})
 	hasEffect := len(record.LinkFaults(links)) > 0
 	if hasEffect && len(saved.SettingsOf(name)) == 0 {
-		c.note("%s does not apply, because heal has cleared it", given.describe(name))
+		c.noteUnused("%s does not apply, because heal has cleared it", given.describe(name))
 	}
 }
 
@@ -156,7 +156,7 @@ func (o *startNetworkOptions) adjustStorage(c *cli, given settingTexts, saved *r
 				"its data might not fit into %s", saved.Network, limit, given[limitFlag]).
 				WithHint("omit --store-limit, or give at least " + limit)
 		}
-		c.note("--store-limit stays at %s, to which an earlier --resume has raised it", limit)
+		c.noteUnused("--store-limit stays at %s, to which an earlier --resume has raised it", limit)
 		wanted.Node.StoreLimit = savedLimit
 	}
 

@@ -20,7 +20,7 @@ type Kind int
 // The kinds form three groups: remarks on the results, readings of the input, and adaptations of the settings.
 const (
 	General Kind = iota // anything that has no other kind
-	Model               // a limit of the model or of a metric
+	Model               // where a protocol or a membership differs from the system that it models
 	Refused             // a value that the modeled system would refuse
 	Unused              // something that the user has given has no effect
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
@@ -22,7 +23,7 @@ const PublishedAt = "published_at"
 // that the user has passed --runs; otherwise each point gets one run. The scenario must have been parsed for
 // settings.Run, which refuses what real processes cannot do.
 func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
-	d.Notes = append(d.Notes, warmupNotes(d)...)
+	d.Notes.AddTexts(note.General, warmupNotes(d)...)
 	d.Workers = 1
 	if !runsGiven {
 		d.Runs = 1

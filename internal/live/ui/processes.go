@@ -2,7 +2,6 @@ package ui
 
 import (
 	"context"
-	"slices"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/live/realrun"
@@ -34,11 +33,6 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	}
 
 	r := &recording.Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name}
-	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
-	if cfg.Protocol.HasMembership() {
-		r.AddNotes("they record how messages spread, but no probes or suspicions") // "they" are the real processes
-	}
-
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.SetGraph(cfg.Graph, spec)
@@ -47,6 +41,11 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	}
 	r.SetMembership(cfg.Protocol)
 	r.SetAudience(cfg.Byzantine(), cfg.Subscribers)
+
+	r.AddDesignNotes(design.Notes)
+	if cfg.Protocol.HasMembership() {
+		r.AddNotes("real processes record how messages spread, but no probes or suspicions")
+	}
 
 	start := cfg.Messages[0].At // time 0 of the recording
 	r.AddConducts(cfg.Faults, cfg.Graph.Len(), start)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 )
 
@@ -231,16 +232,16 @@ func nodeLegend(names []string) string {
 
 // writeRemarks prints the warnings in the logs, and the notes about the input.
 func (r *Report) writeRemarks(page text.Page) {
-	var remarks []string
+	var remarks note.List
 	for _, p := range r.Pools {
 		for _, w := range p.Warnings {
 			lines := text.Count(w.Lines, "line")
-			remarks = append(remarks, fmt.Sprintf("the logs have %s with %q: %s", lines, w.Phrase, w.Meaning))
+			remarks = append(remarks, note.Newf("the logs have %s with %q: %s", lines, w.Phrase, w.Meaning))
 		}
 	}
-	remarks = append(remarks, r.Notes...)
+	remarks.AddTexts(note.General, r.Notes...)
 
 	if len(remarks) > 0 {
-		page.Printf("\n%s\n", strings.Join(text.NoteLines(remarks, len(remarks)), "\n"))
+		page.Printf("\n%s\n", strings.Join(remarks.Paragraphs(), "\n"))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
@@ -59,7 +60,7 @@ func (d *Design) Fit(available int64) error {
 	return nil
 }
 
-// memoryHint says how to make a run smaller. If there is a TopologyNote, it follows on a second line.
+// memoryHint says how to make a run smaller. It adds a line for each replaced default, such as a denser topology.
 func (d *Design) memoryHint() string {
 	ways := []string{"fewer nodes", "a sparser topology", "fewer messages"}
 	for _, flag := range []string{"size", "relays"} {
@@ -67,5 +68,7 @@ func (d *Design) memoryHint() string {
 			ways = append(ways, "a smaller --"+flag)
 		}
 	}
-	return strings.TrimSpace("use " + text.Or(ways) + "\n" + d.TopologyNote)
+
+	lines := append([]string{"use " + text.Or(ways)}, d.Notes.Only(note.Default).Strings()...)
+	return strings.Join(lines, "\n")
 }

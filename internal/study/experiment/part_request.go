@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/base/version"
@@ -54,8 +55,7 @@ func checkRequests(parts []*Part, d *Design) error {
 	}
 
 	if len(unmeasured) > 0 {
-		d.Notes = append(d.Notes, fmt.Sprintf("the shards did not measure %s; give them --metrics all too",
-			text.And(unmeasured)))
+		d.Notes.Add(note.Newf("the shards did not measure %s; give them --metrics all too", text.And(unmeasured)))
 	}
 	return nil
 }

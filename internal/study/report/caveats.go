@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
@@ -19,13 +20,13 @@ import (
 // A caveat warns about the means of some metrics, at the points at which it applies.
 type caveat struct {
 	text string // the sentence; METRICS in it stands for the names of the metrics that it concerns
-	hint string // see note.hint
+	hint string // see note.Note.Hint
 
 	metrics func(measure.Metric) bool // selects the metrics that the caveat can concern; nil means all
 	applies func(p Summary, metric string) bool
 
-	notWith   []measure.Per // the kinds of rows that do not have the problem
-	isWarning bool          // see note.isWarning
+	notWith    []measure.Per // the kinds of rows that do not have the problem
+	isRestated bool          // see cellNote.isRestated
 }
 
 // inFamilies returns a test of whether a metric belongs to one of some families.
@@ -51,11 +52,11 @@ func (r *Report) allCaveats() []caveat {
 		applies: r.isCutShort,
 		notWith: []measure.Per{measure.PerTime},
 	}, {
-		text:      "times count only the nodes reached, and some runs had a coverage below 95%",
-		metrics:   inFamilies(measure.DeliveryTimes),
-		applies:   func(p Summary, _ string) bool { return p.missesNodes() },
-		notWith:   []measure.Per{measure.PerNode},
-		isWarning: true,
+		text:       "times count only the nodes reached, and some runs had a coverage below 95%",
+		metrics:    inFamilies(measure.DeliveryTimes),
+		applies:    func(p Summary, _ string) bool { return p.missesNodes() },
+		notWith:    []measure.Per{measure.PerNode},
+		isRestated: true,
 	}, {
 		text:    "the means mix runs that spread with runs that stopped early",
 		hint:    "see --per run",
@@ -92,12 +93,11 @@ func (r *Report) caveats(shown []string) (notes []cellNote) {
 		if len(cells) == 0 {
 			continue
 		}
+		sentence := strings.Replace(c.text, "METRICS", metricsText(cells), 1)
 		notes = append(notes, cellNote{
-			text:       strings.Replace(c.text, "METRICS", metricsText(cells), 1),
-			hint:       c.hint,
-			importance: changesReading,
+			Note:       note.Note{Text: sentence, Hint: c.hint},
 			cells:      cells,
-			isWarning:  c.isWarning,
+			isRestated: c.isRestated,
 		})
 	}
 	return notes

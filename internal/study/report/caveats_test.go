@@ -1,7 +1,6 @@
 package report
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -85,7 +84,7 @@ func TestNotesWhereTheModelLeavesTheRealSystem(t *testing.T) {
 	} {
 		notes := func(flags string) string {
 			d := designOf(t, flags, c.fault)
-			return strings.Join(slices.Concat(d.Notes, d.ParamNotes), "\n")
+			return strings.Join(d.Notes.Strings(), "\n")
 		}
 		assert.Contains(t, notes(c.with), c.note)
 		assert.NotContains(t, notes(c.without), c.note)

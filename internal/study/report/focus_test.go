@@ -94,7 +94,7 @@ func TestNotesBeforeTheRuns(t *testing.T) {
 		{"--from all --messages 11", "cut 50% -> all", "cannot spare every origin"},
 		{"--from all --messages 10", "cut 50% -> all", ""},
 	} {
-		if notes := designOf(t, c.flags, c.fault).Notes; c.want == "" {
+		if notes := designOf(t, c.flags, c.fault).Notes.Strings(); c.want == "" {
 			assert.Empty(t, notes, c.flags)
 		} else {
 			assert.Contains(t, strings.Join(notes, "\n"), c.want, c.flags)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
 	"gossip/internal/study/scenario"
@@ -98,13 +99,13 @@ func (r *Report) addTopologyFlagRows(t *text.Table) {
 
 // addInputRows adds the rows that say how the settings were adapted, and how names and input files were read.
 func (r *Report) addInputRows(t *text.Table) {
-	for _, adaptation := range r.design.Adaptations() {
-		t.Row("adapted", text.Printable(adaptation))
+	for _, adaptation := range r.design.Notes.Only(note.Default, note.Param) {
+		t.Row("adapted", adaptation.String())
 	}
-	for _, reading := range r.design.Readings() {
-		t.Row("input", text.Printable(reading))
+	for _, reading := range r.design.Notes.Only(note.Arguments, note.Graph, note.Latency) {
+		t.Row("input", reading.String())
 	}
-	if summary := r.design.Scenario.Data.Summary; summary != "" {
+	if summary := r.design.Scenario.Data.Summary; summary != "" { // the note of the kind Data, without the path
 		t.Row("data", text.Printable(summary))
 	}
 }

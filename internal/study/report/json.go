@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
@@ -22,10 +23,11 @@ type Result struct {
 	TraceHash   string            `json:"trace_hash,omitempty"`
 	Data        scenario.DataInfo `json:"data,omitzero"` // only if a protocol learns
 
-	// Warnings has the notes about limits of the model, and about nodes that the times omit. Notes has all other notes,
-	// the most important first.
-	Notes    []string `json:"notes,omitempty"`
-	Warnings []string `json:"warnings,omitempty"`
+	// Each note is in one of these lists; see listFor.
+	Notes       []string `json:"notes,omitempty"`       // all notes that the other lists lack, the most important first
+	Warnings    []string `json:"warnings,omitempty"`    // warnings, limits of the model, and nodes that the times omit
+	Readings    []string `json:"readings,omitempty"`    // how the input files were read
+	Adaptations []string `json:"adaptations,omitempty"` // the parameters that were changed to fit the others
 
 	Baseline text.Object `json:"baseline,omitempty"` // the values of --baseline
 
@@ -108,18 +110,37 @@ func (r *Report) addNotes(result *Result) {
 		omitted := []string{"false_positives", "coverage", "t_avg", "t_last"}
 		noted = scenario.MetricNames(r.applicable(slices.Concat(noted, omitted)))
 	}
-	result.Warnings = slices.Concat(r.design.ModelNotes, r.missedNodesNotes(noted...))
 
-	for _, n := range r.notesWithoutHead(noted) {
-		if !n.isWarning {
-			result.Notes = append(result.Notes, r.unmarkedText(n))
-		}
+	// These two kinds say how the command line became the field "scenario". Results that are repeated from that field,
+	// or merged from shards, cannot have them, and must still be equal. The command prints them on standard error.
+	notes := r.notesWithoutHead(noted, note.Arguments, note.Default)
+	for _, n := range notes {
 		if r.isAboutSomePoints(n) {
 			for _, i := range n.points() {
 				result.Points[i].Notes = append(result.Points[i].Notes, n.String())
 			}
 		}
 	}
+
+	notes = slices.DeleteFunc(notes, func(n cellNote) bool { return n.isRestated })
+	for _, n := range r.unmarked(notes) {
+		list := result.listFor(n)
+		*list = append(*list, n.String())
+	}
+	result.Warnings = append(result.Warnings, r.missedNodesNotes(noted...)...)
+}
+
+// listFor returns the field that a note belongs in.
+func (r *Result) listFor(n note.Note) *[]string {
+	switch {
+	case n.IsWarning(), n.Kind == note.Model:
+		return &r.Warnings
+	case n.Kind == note.Graph, n.Kind == note.Latency, n.Kind == note.Data:
+		return &r.Readings
+	case n.Kind == note.Param:
+		return &r.Adaptations
+	}
+	return &r.Notes
 }
 
 func (r *Report) pointResult(p Summary, metrics []measure.Metric) pointResult {

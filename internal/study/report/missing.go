@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/measure"
@@ -46,7 +47,8 @@ func (r *Report) missingValueNotes(shown []string) (notes []cellNote) {
 			subject += " in some " + g.part
 		}
 		sentence := "no value for " + subject + ": " + g.reason
-		notes = append(notes, cellNote{text: sentence, importance: explainsEmpty, cells: cells[g]})
+		explanation := note.Note{Text: sentence, Importance: note.ExplainsEmpty}
+		notes = append(notes, cellNote{Note: explanation, cells: cells[g]})
 	}
 	return notes
 }

@@ -4,41 +4,23 @@ import (
 	"fmt"
 	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 )
 
 // This file collects the notes of a report, and chooses those that each format shows.
 
-// importance orders the notes. The most important kind comes first.
-type importance int
-
-const (
-	explainsEmpty  importance = iota // the note says why a value is missing, or why a fault did nothing
-	changesReading                   // without the note, a reader could draw a wrong conclusion
-	background                       // the note adds a fact that few readers need
-)
-
-// A cellNote is a sentence about the results. A note with cells is a caveat about these cells alone.
+// A cellNote is a note of a report. If it has cells, it is a caveat about these cells alone.
 type cellNote struct {
-	text       string
-	hint       string // what to do next; "" if there is nothing to add to the text
-	importance importance
+	note.Note
 	cells      []cell
-	isWarning  bool // the JSON has the note in its field "warnings", and not in "notes"
+	isRestated bool // the JSON has the longer text of missedNodesNotes instead
 }
 
 // A cell is one metric at one point.
 type cell struct {
 	point  int // the index in Report.Points
 	metric string
-}
-
-// String returns the text of the note with its hint.
-func (n cellNote) String() string {
-	if n.hint == "" {
-		return n.text
-	}
-	return n.text + "; " + n.hint
 }
 
 // points returns the indexes of the points that the note has cells of, ascending.
@@ -65,57 +47,53 @@ func metricsText(cells []cell) string {
 	return text.And(metrics)
 }
 
-// newNotes makes a note of each text.
-func newNotes(level importance, texts ...string) (notes []cellNote) {
+// newNotes makes a general note of each text.
+func newNotes(level note.Importance, texts ...string) (notes []cellNote) {
 	for _, each := range texts {
-		notes = append(notes, cellNote{text: text.Printable(each), importance: level})
+		notes = append(notes, cellNote{Note: note.Note{Text: each, Importance: level}})
 	}
 	return notes
 }
 
-// notes returns all notes for a reader of the shown metrics, the most important first.
-func (r *Report) notes(shown []string) []cellNote {
-	d := r.design
+// HeadKinds lists the kinds of notes that the head of the text shows, in its order.
+func HeadKinds() []note.Kind {
+	return []note.Kind{note.Default, note.Param, note.Arguments, note.Graph, note.Latency, note.Data}
+}
+
+// notes returns all notes for a reader of the shown metrics, except those of some kinds. The most important come first.
+func (r *Report) notes(shown []string, except ...note.Kind) []cellNote {
 	notes := slices.Concat(
 		r.missingValueNotes(shown),
-		newNotes(explainsEmpty, r.idleFaultNotes()...),
+		newNotes(note.ExplainsEmpty, r.idleFaultNotes()...),
 		r.caveats(shown),
-		newNotes(changesReading, r.noEffectNotes()...),
-		newNotes(changesReading, r.missingHubsNotes()...),
+		newNotes(note.ChangesReading, r.noEffectNotes()...),
+		newNotes(note.ChangesReading, r.missingHubsNotes()...),
 		r.settingNotes(),
-		newNotes(changesReading, d.CompressionNotes()...),
-		newNotes(background, r.backgroundNotes(shown)...),
+		newNotes(note.Background, r.backgroundNotes(shown)...),
 	)
-	slices.SortStableFunc(notes, func(a, b cellNote) int { return int(a.importance - b.importance) })
+	notes = slices.DeleteFunc(notes, func(n cellNote) bool { return slices.Contains(except, n.Kind) })
+	slices.SortStableFunc(notes, byImportance)
 	return notes
 }
 
+func byImportance(a, b cellNote) int { return int(a.Importance - b.Importance) }
+
 // settingNotes returns the notes that follow from the settings alone.
-func (r *Report) settingNotes() []cellNote {
-	d := r.design
-	texts := slices.Concat(d.UnusedNotes, d.Notes, d.ParamWarnings)
-	notes := newNotes(changesReading, texts...)
-	for i := range notes {
-		notes[i].isWarning = slices.Contains(d.ModelNotes, texts[i])
+func (r *Report) settingNotes() (notes []cellNote) {
+	all := r.design.Notes.StartingWith(note.Unused)
+	last := append([]note.Kind{note.Refused}, HeadKinds()...)
+	for _, n := range slices.Concat(all.Without(last...), all.Only(last...)) {
+		notes = append(notes, cellNote{Note: n})
 	}
 	return notes
 }
 
 // notesWithoutHead is like notes, for the formats that lack the head of the text. It adds what the head says about the
 // origin.
-func (r *Report) notesWithoutHead(shown []string) []cellNote {
-	notes := r.notes(shown)
-	return slices.Insert(notes, countExplanations(notes), r.originNotes(shown)...)
-}
-
-// countExplanations counts the notes that explain empty results. They come first in a sorted list.
-func countExplanations(notes []cellNote) (count int) {
-	for _, n := range notes {
-		if n.importance == explainsEmpty {
-			count++
-		}
-	}
-	return count
+func (r *Report) notesWithoutHead(shown []string, except ...note.Kind) []cellNote {
+	notes := slices.Concat(r.originNotes(shown), r.notes(shown, except...))
+	slices.SortStableFunc(notes, byImportance)
+	return notes
 }
 
 // isAboutSomePoints reports whether a note is a caveat about some points with runs, but not about all of them.
@@ -129,16 +107,24 @@ func (r *Report) isAboutSomePoints(n cellNote) bool {
 	return len(n.cells) > 0 && len(n.points()) < withRuns
 }
 
-// unmarkedText returns a note for a format without marks. It says how many points a caveat concerns. With rows,
-// which never have marks, it names a single point.
-func (r *Report) unmarkedText(n cellNote) string {
-	if !r.isAboutSomePoints(n) {
-		return n.String()
+// unmarked returns notes for a format without marks. A caveat about some points then says where it applies.
+func (r *Report) unmarked(notes []cellNote) (list note.List) {
+	for _, n := range notes {
+		if r.isAboutSomePoints(n) {
+			n.Text = r.placeOf(n) + ", " + n.Text
+		}
+		list = append(list, n.Note)
 	}
-	if points := n.points(); len(points) == 1 && r.design.Scenario.Per != "" {
-		return fmt.Sprintf("with %s, %v", r.pointName(r.Points[points[0]]), n)
+	return list
+}
+
+// placeOf says how many points a caveat concerns. With rows, which never have marks, it names a single point.
+func (r *Report) placeOf(n cellNote) string {
+	points := n.points()
+	if len(points) == 1 && r.design.Scenario.Per != "" {
+		return "with " + r.pointName(r.Points[points[0]])
 	}
-	return fmt.Sprintf("at %d of %d points, %v", len(n.points()), len(r.Points), n)
+	return fmt.Sprintf("at %d of %d points", len(points), len(r.Points))
 }
 
 // footnotes are the caveats about some rows of a table. The mark of each is a letter: a, b and so on.
@@ -189,25 +175,17 @@ func (f footnotes) write(page text.Page) {
 	t.Write(page)
 }
 
-// noteLines returns the most important notes, wrapped for a terminal, and then a line that counts the others. It shows
-// all notes that explain empty results, even if there are more than text.MaxNotes.
-func (r *Report) noteLines(notes []cellNote) []string {
-	var texts []string
-	for _, n := range notes {
-		texts = append(texts, r.unmarkedText(n))
-	}
-	return text.NoteLines(texts, max(text.MaxNotes, countExplanations(notes)))
-}
-
-// CSVNotes returns the lines that accompany CSV output, which has no place for notes.
+// CSVNotes returns the lines that accompany CSV output, which has no place for notes. It leaves out the HeadKinds,
+// which the command prints before the runs.
 func (r *Report) CSVNotes() []string {
-	return append(r.noteLines(r.notesWithoutHead(r.notedMetrics())), r.statusLines()...)
+	notes := r.notesWithoutHead(r.notedMetrics(), HeadKinds()...)
+	return append(r.unmarked(notes).Paragraphs(), r.statusLines()...)
 }
 
-// LaTeXNotes returns the lines that accompany a LaTeX table, whose own notes are only comments.
+// LaTeXNotes is like CSVNotes for a LaTeX table, whose own notes are only comments. It leaves out the footnotes.
 func (r *Report) LaTeXNotes() []string {
-	_, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics()))
-	return append(r.noteLines(notes), r.statusLines()...)
+	_, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics(), HeadKinds()...))
+	return append(r.unmarked(notes).Paragraphs(), r.statusLines()...)
 }
 
 // statusLines returns the hash of the traces if it was asked for, and says if some runs were not finished.

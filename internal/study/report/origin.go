@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/settings"
@@ -53,7 +54,7 @@ func (r *Report) originRow(shown []string) string {
 // peers than the average node.
 func (r *Report) originNotes(shown []string) []cellNote {
 	if r.hasOriginOfAttack(shown) {
-		return newNotes(changesReading, "the origin is "+originOfAttack)
+		return newNotes(note.ChangesReading, "the origin is "+originOfAttack)
 	}
 
 	origin, isFixed := r.fixedOrigin(shown)
@@ -61,11 +62,8 @@ func (r *Report) originNotes(shown []string) []cellNote {
 	if !isFixed || degrees == "" {
 		return nil
 	}
-	return []cellNote{{
-		text:       "the origin, " + origin + ", is not typical: it has " + degrees,
-		hint:       randomOriginHint,
-		importance: changesReading,
-	}}
+	sentence := "the origin, " + origin + ", is not typical: it has " + degrees
+	return []cellNote{{Note: note.Note{Text: sentence, Hint: randomOriginHint}}}
 }
 
 // hasOriginOfAttack reports whether an attack has changed the default origin of messages that the shown metrics are

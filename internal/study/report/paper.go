@@ -31,7 +31,7 @@ const markSeparator = "\x00"
 func (r *Report) paperTable() (t paperTable) {
 	marked, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics()))
 	for _, n := range marked {
-		t.footnotes = append(t.footnotes, sentenceOf(n.text))
+		t.footnotes = append(t.footnotes, sentenceOf(text.Printable(n.Text)))
 	}
 
 	values := "Values are means ± half the width of their 95% confidence intervals (Student's t)."
@@ -76,9 +76,7 @@ func (r *Report) caption(values string, notes []cellNote) []string {
 	}
 
 	for _, n := range notes {
-		if n.importance != background {
-			caption = append(caption, "Note: "+n.text+".")
-		}
+		caption = append(caption, n.Sentence())
 	}
 	for _, line := range r.statusLines() {
 		caption = append(caption, sentenceOf(line))

@@ -199,7 +199,7 @@ func TestNotesFitTheRows(t *testing.T) {
 // caveatWarnings returns the notes that the JSON has in other words.
 func caveatWarnings(r *Report) (texts []string) {
 	for _, n := range r.caveats(r.shownMetrics()) {
-		if n.isWarning {
+		if n.isRestated {
 			texts = append(texts, n.String())
 		}
 	}

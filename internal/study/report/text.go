@@ -15,7 +15,7 @@ import (
 func (r *Report) WriteText(page text.Page) error {
 	s := r.design.Scenario
 	shown := r.shownMetrics()
-	marked, notes := r.splitFootnotes(r.notes(shown))
+	marked, notes := r.splitFootnotes(r.notes(shown, HeadKinds()...))
 
 	r.head(shown).Write(page)
 	page.Printf("\n")
@@ -30,7 +30,7 @@ func (r *Report) WriteText(page text.Page) error {
 	}
 	r.writeVerdicts(page, shown)
 
-	lines := append(r.noteLines(notes), r.statusLines()...)
+	lines := append(r.unmarked(notes).Brief(), r.statusLines()...)
 	if all := r.metrics(); s.Per == "" && !isSubset(scenario.MetricNames(all), shown) {
 		lines = append(lines, "--metrics all shows all "+text.Amount(len(all), "metric")+
 			"; gossip help simulate-metrics defines them.")

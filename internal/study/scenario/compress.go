@@ -3,13 +3,14 @@ package scenario
 import (
 	"strconv"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/filler"
 )
 
-// CompressionNotes returns notes that say on which kind of message text the gain of compression was measured.
-func (w *Sweep) CompressionNotes() (notes []string) {
+// noteCompression adds notes that say on which kind of message text the gain of compression was measured.
+func (w *Sweep) noteCompression() {
 	var entropies []string
 	hasShortTexts, hasForged := false, false
 	for _, p := range w.Points {
@@ -28,16 +29,15 @@ func (w *Sweep) CompressionNotes() (notes []string) {
 		}
 	}
 
+	add := func(sentence string) { w.Notes.Add(note.Note{Text: sentence, Importance: note.Background}) }
 	if entropies != nil {
 		someEntropies := text.Or(SomeDistinct(entropies))
-		notes = append(notes, "compression is measured on "+filler.Describe(someEntropies))
+		add("compression is measured on " + filler.Describe(someEntropies))
 	}
 	if entropies != nil && hasForged {
-		notes = append(notes, "the texts that corrupt nodes send repeat one word, and compress to almost nothing")
+		add("the texts that corrupt nodes send repeat one word, and compress to almost nothing")
 	}
 	if hasShortTexts {
-		notes = append(notes, "without --size, texts have a few bytes, so compression can save only on the rest "+
-			"of the packets")
+		add("without --size, texts have a few bytes, so compression can save only on the rest of the packets")
 	}
-	return notes
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
@@ -25,7 +26,7 @@ type Description struct {
 	InputHash string           `json:"inputs"`          // a hash of the topology file, the matrix, --values and --data
 	Files     []Input          `json:"files,omitempty"` // the value of Sweep.Inputs
 
-	NetworkNotes []string `json:"network_notes,omitempty"` // the value of Sweep.NetworkNotes
+	NetworkNotes []string `json:"network_notes,omitempty"` // the notes of the kind note.Latency
 	FromPreset   []string `json:"from_preset,omitempty"`   // the names of the settings that a preset has given
 }
 
@@ -40,7 +41,7 @@ func (w *Sweep) Describe() Description {
 		InputHash:  w.hashContents(),
 		Files:      w.Inputs,
 
-		NetworkNotes: w.NetworkNotes,
+		NetworkNotes: w.Notes.Only(note.Latency).Strings(),
 		FromPreset:   s.Preset.applied,
 	}
 }
@@ -51,6 +52,7 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 	s.merging = true
 	s.graph = stored.Graph
 	s.network.Matrix = stored.Matrix
+	s.network.notes = stored.NetworkNotes
 	s.Data = stored.Data
 
 	// A display flag on the current command line overrides the stored one.
@@ -74,7 +76,6 @@ func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 		return nil, err
 	}
 	w.Inputs = stored.Files
-	w.NetworkNotes = stored.NetworkNotes
 	return w, nil
 }
 

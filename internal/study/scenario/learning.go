@@ -1,13 +1,16 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/runspec"
+	"gossip/internal/model/settings"
 )
 
 // This file reads the training data of protocols that learn, and makes the notes about that data.
@@ -45,25 +48,36 @@ func (s *Scenario) readData() (*dataset.Set, error) {
 	return file.Set, nil
 }
 
-// fewRowsNote returns a note if there are fewer training rows than nodes, and "" otherwise.
-func fewRowsNote(data dataset.Size, nodes int) string {
-	if data.TrainingRows >= nodes {
-		return ""
+// noteData says how the training data was read, if there is any.
+func (w *Sweep) noteData() {
+	s := w.Scenario
+	if s.Data.Summary == "" {
+		return
 	}
-	return fmt.Sprintf("the data has only %s; the nodes that get none pass models on without training them",
-		text.Amount(data.TrainingRows, "training row"))
+
+	path := s.Text("data")
+	if s.Command.Has(settings.Sweeps) { // the results must not depend on the working directory
+		path = s.asWritten(path)
+	}
+	w.Notes.AddTexts(note.Data, cmp.Or(path, "the synthetic data")+" has "+s.Data.Summary)
+}
+
+// noteFewRows adds a note if there are fewer training rows than nodes.
+func (w *Sweep) noteFewRows(nodes int) {
+	if rows := w.Scenario.Data.TrainingRows; rows < nodes {
+		w.addNote(fmt.Sprintf("the data has only %s; the nodes that get none pass models on without training them",
+			text.Amount(rows, "training row")))
+	}
 }
 
 // noteLearning adds the notes about a point whose protocol learns.
 func (w *Sweep) noteLearning(p Point) {
 	s := p.Setup
-	if note := fewRowsNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
-		w.addNote(note)
-	}
+	w.noteFewRows(s.Topology.N)
 
 	timeline, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
 	hasLateFault := len(timeline) > 0 && timeline[len(timeline)-1].At >= s.Until
-	if hasLateFault && w.Scenario.Text("until") == "" {
+	if hasLateFault && w.Scenario.Text("until") == "" && !w.isComparison() {
 		w.addNote(fmt.Sprintf("a run ends after %d cycles, before the last fault begins or ends; "+
 			"--until makes it longer", runspec.DefaultLearningCycles))
 	}

@@ -62,7 +62,7 @@ func (w *Sweep) noteLiars(p Point) {
 		w.addNote("the liars report their own inputs; 'lie NODES with 1e6' gives them an extreme value")
 	}
 
-	if s.Until > 0 { // the remaining notes are about the length of the runs
+	if s.Until > 0 || w.isComparison() { // the remaining notes are about the length of the runs
 		return
 	}
 

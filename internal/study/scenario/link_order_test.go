@@ -27,6 +27,6 @@ func TestTheNoteOnTheOrderOfPackets(t *testing.T) {
 	} {
 		w, err := Parse(strings.Fields(flags)...)
 		require.NoError(t, err)
-		assert.Equal(t, want, strings.Contains(strings.Join(w.Notes, " "), "--datagrams"), flags)
+		assert.Equal(t, want, strings.Contains(strings.Join(w.Notes.Strings(), " "), "--datagrams"), flags)
 	}
 }

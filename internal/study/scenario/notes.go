@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
@@ -14,13 +15,63 @@ import (
 
 // This file has the notes that follow from the settings; package report has those that follow from the results.
 
+// noteSettings adds the notes about the sweep as a whole. Every command that describes a network gets them.
+func (w *Sweep) noteSettings() {
+	s := w.Scenario
+	w.Notes.AddTexts(note.Arguments, s.InputNotes...)
+	w.Notes.AddTexts(note.Graph, w.File.Note())
+	w.Notes.AddTexts(note.Latency, s.network.notes...)
+	w.Notes.AddTexts(note.Default, s.Preset.Notes...)
+	w.noteUnusedNumbers()
+
+	if s.Supports("protocol") {
+		w.noteParams()
+		w.noteData()
+	}
+}
+
+// noteRuns adds the notes about the runs of a point, for the commands that measure runs: simulate, run and compare.
+func (w *Sweep) noteRuns(p Point) {
+	w.noteModel(p.Setup, p.Edges)
+	w.noteWorkload(p)
+	w.noteFaults(p)
+	w.noteLiars(p)
+	w.noteLinkOrder(p)
+	w.noteFewPeers(p.Setup, p.Edges)
+	if p.Learns() {
+		w.noteLearning(p)
+	}
+}
+
+// isComparison reports whether the sweep belongs to gossip compare. That command publishes one message at a time, and
+// chooses the origins and the length of a run itself.
+func (w *Sweep) isComparison() bool { return w.Scenario.Command == settings.Compare }
+
+// noteParams adds the notes about parameters that were adapted, or that the real system refuses. They use the names
+// that the user has typed.
+func (w *Sweep) noteParams() {
+	for _, adaptation := range w.adaptationNotes() {
+		w.Notes.AddTexts(note.Param, w.Scenario.AsTyped(adaptation))
+	}
+	for _, p := range w.Points {
+		for _, refusal := range p.Setup.Protocol.ParamNotes() {
+			w.Notes.AddTexts(note.Refused, w.Scenario.AsTyped(refusal))
+		}
+	}
+}
+
 // noteModel adds the notes of the protocol and the membership of a point. edges is the number of edges of its graph.
 func (w *Sweep) noteModel(s *Setup, edges float64) {
+	messages := s.Load.Count
+	if w.isComparison() { // no message waits for another
+		messages = min(messages, 1)
+	}
+
 	n := s.Topology.N
 	notes := s.Protocol.Notes(gossip.Workload{
 		Nodes:        n,
 		Degree:       2 * edges / float64(n),
-		Messages:     s.Load.Count,
+		Messages:     messages,
 		Size:         s.Load.Size,
 		Gap:          time.Duration(s.Load.Interval),
 		Settle:       s.Settle,
@@ -31,13 +82,11 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 		HasOutages:   s.Faults.HasOutages(n),
 		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Node.Signed,
 	})
-
-	w.Notes = appendNew(w.Notes, notes...)
-	w.ModelNotes = appendNew(w.ModelNotes, notes...)
-	w.ParamNotes = appendNew(w.ParamNotes, s.Protocol.ParamNotes()...)
+	w.Notes.AddTexts(note.Model, notes...)
 }
 
-func (w *Sweep) addNote(note string) { w.Notes = appendNew(w.Notes, note) }
+// addNote adds a general note, unless the sweep has it already.
+func (w *Sweep) addNote(sentence string) { w.Notes.AddTexts(note.General, sentence) }
 
 // appendNew appends the elements that a list does not have yet.
 func appendNew[T comparable](list []T, elements ...T) []T {
@@ -51,18 +100,38 @@ func appendNew[T comparable](list []T, elements ...T) []T {
 
 // noteWorkload adds the notes about the messages of a point.
 func (w *Sweep) noteWorkload(p Point) {
-	s := p.Setup
-	info := s.Protocol.Info()
-	hasNoLaterMessages := s.Load.Count == 1 || s.Load.Interval == 0
-	if info.WarmupNote != "" && p.Publishes() && hasNoLaterMessages {
-		w.addNote("with protocol " + info.Name + ", " + info.WarmupNote + "; to measure later messages, use " +
-			"--messages 20 --rate " + settings.Decimal.Format(p.lightRate()) + " --warmup 10")
-	}
-
-	if s.Node.Signed && p.Writes() {
+	w.noteWarmup(p)
+	if p.Setup.Node.Signed && p.Writes() {
 		w.addNote("--signed covers only messages; writes to the shared state are not signed")
 	}
 
+	if !w.isComparison() {
+		w.noteIdleRuns(p)
+	}
+}
+
+// noteWarmup adds a note if a protocol treats its first message differently, which distorts the results.
+func (w *Sweep) noteWarmup(p Point) {
+	load := p.Setup.Load
+	info := p.Setup.Protocol.Info()
+	if info.WarmupNote == "" || !p.Publishes() {
+		return
+	}
+
+	fact := "with protocol " + info.Name + ", " + info.WarmupNote
+	hasNoLaterMessages := load.Count == 1 || load.Interval == 0
+	switch {
+	case w.isComparison(): // it has no flag to leave out the first message
+		w.addNote(fact)
+	case hasNoLaterMessages:
+		rate := settings.Decimal.Format(p.lightRate())
+		w.addNote(fact + "; to measure later messages, use --messages 20 --rate " + rate + " --warmup 10")
+	}
+}
+
+// noteIdleRuns adds a note if the runs of a point end before anything has happened.
+func (w *Sweep) noteIdleRuns(p Point) {
+	s := p.Setup
 	isIdle := w.isIdle(p)
 	isStatic := isIdle && !p.HasMembership()
 	switch {
@@ -97,7 +166,7 @@ func (w *Sweep) noteFaults(p Point) {
 	n := s.Topology.N
 	drawn := s.Faults.LargestDraw(n) // the most nodes that one fault draws at random
 	mayHaveSeveralOrigins := s.Load.Count+len(s.Writes) > 1
-	if drawn > 0 && mayHaveSeveralOrigins {
+	if drawn > 0 && mayHaveSeveralOrigins && !w.isComparison() {
 		messages, _, _ := s.Workload(n, nil, w.Scenario.Seed.Value) // the faults are valid
 		originCount := len(origins(messages, s.Writes))
 		if originCount > 1 && originCount+drawn > n {

@@ -34,7 +34,7 @@ func notesOfOwnProtocol(t *testing.T, kind protocol.Kind, flags, fault string) s
 	w.Notes = nil
 	w.noteWorkload(p)
 	w.noteFaults(p)
-	return strings.Join(w.Notes, "\n")
+	return strings.Join(w.Notes.Strings(), "\n")
 }
 
 func TestNotesAboutOwnPackets(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/membership/view"
@@ -33,7 +34,7 @@ func TestPresetsTakeTheNamesOfTheirSystems(t *testing.T) {
 	} {
 		d, err := Parse(strings.Fields("--preset " + line)...)
 		require.NoError(t, err, line)
-		assert.Empty(t, d.ParamNotes, line)
+		assert.Empty(t, d.Notes.Only(note.Param, note.Refused).Strings(), line)
 		settings := settingsOf(d.Points[len(d.Points)-1])
 		for setting := range strings.FieldsSeq(want) {
 			name, value, _ := strings.Cut(setting, "=")
@@ -75,5 +76,5 @@ func TestASweepHasOneNoteForAnAdaptedParameter(t *testing.T) {
 	d, err := Parse("--preset", "consul-wan", "--param", "interval=1s,2s,5s")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"at 2 of 3 points, swim_timeout is 500ms or 1s instead of 3s, because indirect " +
-		"probes need a part of interval"}, d.ParamNotes)
+		"probes need a part of interval"}, d.Notes.Only(note.Param, note.Refused).Strings())
 }

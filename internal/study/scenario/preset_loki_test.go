@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/base/note"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -22,7 +24,7 @@ func TestLokiHasANoteIfTheTransportMatters(t *testing.T) {
 	} {
 		d, err := Parse(c.args...)
 		require.NoError(t, err, c.args)
-		notes := strings.Join(d.ModelNotes, "\n")
+		notes := strings.Join(d.Notes.Only(note.Model).Strings(), "\n")
 		assert.Equal(t, c.isNoted, strings.Contains(notes, "over TCP"), c.args)
 	}
 }
@@ -32,6 +34,6 @@ func TestLokiLacksSerfsLimitsOnEvents(t *testing.T) {
 	for preset, isNoted := range map[string]bool{"loki": false, "consul-lan": true} {
 		d, err := Parse("--preset", preset, "--size", "2000")
 		require.NoError(t, err, preset)
-		assert.Equal(t, isNoted, len(d.ModelNotes) > 0, preset)
+		assert.Equal(t, isNoted, len(d.Notes.Only(note.Model).Strings()) > 0, preset)
 	}
 }

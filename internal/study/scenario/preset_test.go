@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/note"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -38,7 +39,7 @@ func TestAPresetEqualsItsScenarioFile(t *testing.T) {
 		d, err := Parse("--preset", p.Name)
 		require.NoError(t, err)
 		require.Len(t, d.Points, 1)
-		assert.Empty(t, d.PresetNotes)
+		assert.Empty(t, d.Notes.Only(note.Default).Strings())
 		want := settingsOf(sweepOfFile(t, p.Text).Points[0])
 		want["preset"] = p.Name
 		assert.Equal(t, want, settingsOf(d.Points[0]))
@@ -91,8 +92,8 @@ func TestWhatOverridesAPreset(t *testing.T) {
 			name, value, _ := strings.Cut(setting, "=")
 			assert.Equal(t, value, got[name], "%s: %s", c.line, name)
 		}
-		assert.Equal(t, c.note == "", d.PresetNotes == nil, c.line)
-		assert.Contains(t, strings.Join(d.PresetNotes, "\n"), c.note)
+		assert.Equal(t, c.note == "", d.Notes.Only(note.Default).Strings() == nil, c.line)
+		assert.Contains(t, strings.Join(d.Notes.Only(note.Default).Strings(), "\n"), c.note)
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/base/note"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -16,9 +18,10 @@ func TestTheQuickStartIsNotedOnlyAfterAShortWarmup(t *testing.T) {
 		"--settle 0s --param quick_start=0": false,
 	} {
 		sweep := sweepOf(t, "circular --membership sampling --messages 0 --until 1s "+flags)
-		notes := strings.Join(sweep.ModelNotes, "")
+		notes := strings.Join(sweep.Notes.Only(note.Model).Strings(), "")
 		assert.Equal(t, isNoted, strings.Contains(notes, "quick_start=0"), flags)
 	}
 
-	assert.Empty(t, sweepOf(t, "random 30 -n 100 --membership sampling --settle 0s").ModelNotes, "the views start full")
+	assert.Empty(t, sweepOf(t, "random 30 -n 100 --membership sampling --settle 0s").Notes.Only(note.Model),
+		"the views start full")
 }

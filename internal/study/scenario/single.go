@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
@@ -29,7 +30,8 @@ func (s *Scenario) Single() (*Sweep, error) {
 
 	w := &Sweep{Scenario: s}
 	w.noteOtherDefaults()
-	if err := w.chooseProtocol(&setup); err != nil {
+	topologyNote, err := w.chooseProtocol(&setup)
+	if err != nil {
 		return nil, err
 	}
 
@@ -42,37 +44,53 @@ func (s *Scenario) Single() (*Sweep, error) {
 	}
 
 	w.Points = []Point{{Values: values, Setup: &setup}}
-	if note := fewRowsNote(s.Data.Size, setup.Nodes); setup.Data != nil && note != "" {
-		w.addNote(note)
+	w.File = s.graph.info()
+	if setup.Data != nil {
+		w.noteFewRows(setup.Nodes)
 	}
 	if err := w.check(); err != nil {
 		return w, err
 	}
-	if s.Command == settings.Compare {
-		return w, s.setPermanentFaults(&setup)
+	w.Notes.AddTexts(note.Default, topologyNote)
+
+	if w.isComparison() {
+		return w, w.completeComparison()
 	}
 	return w, nil
 }
 
-// chooseProtocol sets the protocol. If no topology is given, it chooses one that suits the protocol.
-func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
+// completeComparison reads the faults of gossip compare, and adds the notes about its runs.
+func (w *Sweep) completeComparison() error {
+	p := &w.Points[0]
+	if err := w.Scenario.setPermanentFaults(p.Setup); err != nil {
+		return err
+	}
+
+	p.Edges, _ = w.Scenario.countEdges(p.Setup.Topology) // Setup.Draw reports an invalid topology
+	w.noteRuns(*p)
+	w.noteCompression()
+	return nil
+}
+
+// chooseProtocol sets the protocol. If no topology is given, it chooses one that suits the protocol, and returns a note
+// about that choice.
+func (w *Sweep) chooseProtocol(setup *Setup) (topologyNote string, err error) {
 	s := w.Scenario
 	if !s.Supports("protocol") { // the nodes run a user's program
 		if len(s.Topology) == 0 {
 			s.Topology = []string{topology.Grid} // as in Maelstrom
 		}
-		return nil
+		return "", nil
 	}
 
 	s.Preset.SetParams()
 	if setup.Protocol, err = s.Protocol(); err != nil {
-		return err
+		return "", err
 	}
-	w.ParamNotes = setup.Protocol.ParamNotes()
 	if len(s.Topology) == 0 && !setup.Protocol.HasMembership() {
-		s.Topology, w.TopologyNote = UsualTopology(setup.Protocol.Info(), s.sizes()[0].Int())
+		s.Topology, topologyNote = UsualTopology(setup.Protocol.Info(), s.sizes()[0].Int())
 	}
-	return nil
+	return topologyNote, nil
 }
 
 // noteOtherDefaults adds a note if a scenario file omits settings whose defaults differ from those of gossip simulate.

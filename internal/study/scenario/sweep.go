@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/model/measure"
@@ -31,17 +32,8 @@ type Sweep struct {
 
 	File topology.FileInfo // how the graph differs from the topology file
 
-	Notes        []string // warnings about what the results will lack
-	UnusedNotes  []string // notes on the settings that have no effect
-	TopologyNote string   // why another topology replaces the default; "" if none does
-	NetworkNotes []string // notes on what was read for the latencies, and how gaps were filled
-	PresetNotes  []string // see PresetUse.Notes
-	ParamNotes   []string // notes on the parameters that were adapted, or that the real system refuses
-	ModelNotes   []string // the entries of Notes that come from the protocol or the membership
-
-	// ParamNotes consists of these two lists.
-	paramAdaptations []string // the notes on parameters that were adapted
-	ParamWarnings    []string // the notes on values that the real system refuses
+	// Notes has all notes that follow from the settings and the input files.
+	Notes note.List
 }
 
 // Parse makes the sweep of the arguments of gossip simulate. It is for commands that evaluate the runs themselves, so
@@ -98,7 +90,8 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 		return nil, err
 	}
 
-	w := &Sweep{Scenario: s, given: given, axes: axes, TopologyNote: topologyNote, Version: version.Source()}
+	w := &Sweep{Scenario: s, given: given, axes: axes, Version: version.Source()}
+	w.Notes.AddTexts(note.Default, topologyNote)
 	for _, axis := range axes {
 		if axis.Swept() {
 			w.Swept = append(w.Swept, axis)
@@ -122,9 +115,11 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 		}
 	}
 
+	w.File = s.graph.info()
 	if err := w.check(); err != nil {
 		return nil, err
 	}
+	w.noteCompression()
 	if err := w.setRequests(); err != nil {
 		return nil, err
 	}
@@ -147,27 +142,11 @@ func (s *Scenario) readInputs() (inputs Setup, err error) {
 
 // check tests whether the points meet the needs of the given settings. It collects the notes about the whole sweep,
 // even if that test fails.
-func (w *Sweep) check() (err error) {
-	s := w.Scenario
-	w.UnusedNotes, err = s.Check(w.networks()...)
-
-	w.NetworkNotes = s.network.notes
-	w.PresetNotes = s.Preset.Notes
-	w.ParamWarnings = s.allAsTyped(w.ParamNotes)
-	if s.Supports("protocol") {
-		w.paramAdaptations = s.allAsTyped(w.adaptationNotes())
-	}
-	w.ParamNotes = slices.Concat(w.paramAdaptations, w.ParamWarnings)
-	w.noteUnusedNumbers()
+func (w *Sweep) check() error {
+	unused, err := w.Scenario.Check(w.networks()...)
+	w.Notes.AddTexts(note.Unused, unused...)
+	w.noteSettings()
 	return err
-}
-
-// allAsTyped returns the notes with the names that the user has given to the parameters.
-func (s *Scenario) allAsTyped(notes []string) (typed []string) {
-	for _, note := range notes {
-		typed = append(typed, s.AsTyped(note))
-	}
-	return typed
 }
 
 func (w *Sweep) networks() (all []*settings.Network) {
@@ -178,49 +157,23 @@ func (w *Sweep) networks() (all []*settings.Network) {
 }
 
 // addPoint counts the edges of a point's graph, adds the notes about the point, and appends it to the sweep.
-func (w *Sweep) addPoint(p Point) error {
-	s := p.Setup
-	if s.Topology.Kind == topology.File {
-		g := w.Scenario.graph
-		p.Edges = float64(g.Edges)
-		w.File = topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark, KeptIDs: g.KeptIDs}
-	} else {
-		var err error
-		if p.Edges, err = topology.EstimateEdges(s.Topology); err != nil {
-			return err
-		}
+func (w *Sweep) addPoint(p Point) (err error) {
+	if p.Edges, err = w.Scenario.countEdges(p.Setup.Topology); err != nil {
+		return err
 	}
 
-	w.noteModel(s, p.Edges)
-	w.noteWorkload(p)
-	w.noteFaults(p)
-	w.noteLiars(p)
-	w.noteLinkOrder(p)
-	w.noteFewPeers(s, p.Edges)
-	if p.Learns() {
-		w.noteLearning(p)
-	}
-
+	w.noteRuns(p)
 	w.Scenario.noteListedKeys(p)
 	w.Points = append(w.Points, p)
 	return nil
 }
 
-// Readings says how names and input files were read, and what was left out.
-func (w *Sweep) Readings() []string {
-	readings := slices.Clone(w.Scenario.InputNotes)
-	if note := w.File.Note(); note != "" {
-		readings = append(readings, note)
+// countEdges returns the number of edges of a graph file, or an estimate for a generated graph.
+func (s *Scenario) countEdges(spec topology.Spec) (float64, error) {
+	if spec.Kind == topology.File {
+		return float64(s.graph.Edges), nil
 	}
-	return append(readings, w.NetworkNotes...)
-}
-
-// Adaptations says which defaults and which values of a preset were replaced, so that they fit the given settings.
-func (w *Sweep) Adaptations() (notes []string) {
-	if w.TopologyNote != "" {
-		notes = append(notes, w.TopologyNote)
-	}
-	return slices.Concat(notes, w.PresetNotes, w.paramAdaptations)
+	return topology.EstimateEdges(spec)
 }
 
 // AnyPoint reports whether a condition holds for some point.

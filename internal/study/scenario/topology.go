@@ -181,6 +181,11 @@ type fileGraph struct {
 	HasNumbers bool `json:"edge_numbers,omitempty"`
 }
 
+// info says how the graph differs from its file.
+func (g fileGraph) info() topology.FileInfo {
+	return topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark, KeptIDs: g.KeptIDs}
+}
+
 // GraphOptions returns the settings that decide how the file of a topology is read.
 func (s *Scenario) GraphOptions() topology.FileOptions {
 	opts := s.graphOptions

@@ -20,7 +20,7 @@ func TestAProtocolForManyPeersChoosesTheDefaultTopology(t *testing.T) {
 	} {
 		assert.Equal(t, want, strings.Join(sweepOf(t, flags).Scenario.Topology, " "), flags)
 	}
-	assert.Contains(t, strings.Join(sweepOf(t, "--protocol gossipsub random 4").Notes, ""), "about 20 peers")
+	assert.Contains(t, strings.Join(sweepOf(t, "--protocol gossipsub random 4").Notes.Strings(), ""), "about 20 peers")
 	assert.Empty(t, sweepOf(t, "--protocol gossipsub full -n 5").Notes)
 }
 
@@ -29,7 +29,7 @@ func TestAMulticastNeedsAllNodesAsPeers(t *testing.T) {
 		"full": false, "random 10": true, "--membership swim": true, "--membership sampling": true,
 		"--membership swim --param swim_rings=0": false, "--membership phi -n 100": false,
 	} {
-		notes := strings.Join(sweepOf(t, "--protocol bimodal "+flags).Notes, "")
+		notes := strings.Join(sweepOf(t, "--protocol bimodal "+flags).Notes.Strings(), "")
 		assert.Equal(t, isNoted, strings.Contains(notes, "only the origin's peers"), flags)
 	}
 }

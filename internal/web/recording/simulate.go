@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
@@ -90,7 +91,8 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	}
 	recording.addCurves(charted, series)
 
-	recording.addNotesOf(design)
+	recording.AddDesignNotes(design.Notes)
+	recording.noteOmissions(design)
 	return recording, nil
 }
 
@@ -130,12 +132,17 @@ func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, 
 	return recording, result, nil
 }
 
-// addNotesOf adds what gossip simulate would note about a design.
-func (r *Recording) addNotesOf(design *experiment.Design) {
-	if !r.InCities { // the map shows what the note on the cities says
-		r.AddNotes(design.NetworkNotes...)
+// AddDesignNotes adds the notes that gossip simulate would print. Call it after SetGraph and PlaceInCities.
+func (r *Recording) AddDesignNotes(notes note.List) {
+	notes = notes.Without(note.Graph) // SetGraph has added that note
+	if r.InCities {                   // the map shows what the note on the cities says
+		notes = notes.Without(note.Latency)
 	}
-	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
+	r.AddNotes(notes.StartingWith(note.Latency, note.Default, note.Param, note.Refused).Strings()...)
+}
+
+// noteOmissions says which metrics and runs of a design the page does not show.
+func (r *Recording) noteOmissions(design *experiment.Design) {
 	r.AddNotes(unchartedNote(design))
 
 	if runs := design.Scenario.Runs; runs > 1 {

@@ -43,7 +43,7 @@ func TestAnIdleFaultOfAnIncidentGetsANote(t *testing.T) {
 	t.Parallel()
 	const idle = "cut all <-> rest for 1s"
 	a, out := advised(t, Question{Nodes: 4, Faults: []string{"pause all for 1s", idle}})
-	assert.Equal(t, []string{fault.EmptySide.Note(idle)}, a.Notes)
+	assert.Equal(t, []string{fault.EmptySide.Note(idle)}, a.Notes.Strings())
 	assert.Contains(t, out, "The pool declared no live member dead. Recommended: change nothing.")
 }
 

@@ -110,6 +110,8 @@ func (n *network) wholeScenario() (*scenario.Sweep, error) {
 	words := slices.Concat(q.presetWords(), paramWords(q.Params), q.incidentWords())
 	if q.Until != "" {
 		words = append(words, "--until", q.Until)
+	} else if len(q.Faults) == 0 { // each check sets its own length, so no note must ask for one
+		words = append(words, "--until", "1h")
 	}
 
 	sweep, err := n.sweep.Variant(words...)

@@ -2,8 +2,8 @@ package tuning
 
 import (
 	"context"
-	"slices"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
@@ -50,7 +50,7 @@ type Advice struct {
 	LokiConfig   string   `json:"loki_config,omitempty"`
 	Warnings     []string `json:"warnings"`
 
-	Notes []string `json:"-"` // notes on the source of the latencies, and on settings that do nothing
+	Notes note.List `json:"-"` // the notes on the scenario, and on settings and faults that do nothing
 
 	net           *network
 	theory        bool    // see Options.Theory
@@ -83,13 +83,14 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	}
 
 	a = n.newAdvice(o)
-	a.Notes = slices.Concat(whole.NetworkNotes, whole.ParamNotes, q.unusedNotes())
+	a.Notes = whole.Notes.StartingWith(note.Graph, note.Latency, note.Param, note.Refused)
+	a.Notes.AddTexts(note.Unused, q.unusedNotes()...)
 	var incident *replayer
 	if len(q.Faults) > 0 {
 		if incident, err = n.newReplayer(ctx, whole, o); err != nil {
 			return a, err
 		}
-		a.Notes = append(a.Notes, incident.notes...)
+		a.Notes.AddTexts(note.General, incident.notes...)
 	}
 
 	assess := n.assessor(ctx, a.Goals, o)
