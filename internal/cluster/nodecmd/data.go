@@ -13,6 +13,7 @@ import (
 	"gossip/internal/cluster/handover"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/internal/files/datafile"
 	"gossip/internal/model/flags"
 )
 
@@ -60,6 +61,9 @@ func (o *Options) readExamples(stderr io.Writer) error {
 
 	if source.Path != "" {
 		fmt.Fprintln(stderr, note.Newf("%s has %s", source.Path, file.Summary()).Line())
+	}
+	for _, warning := range datafile.Warnings(file.Size(), file.OmittedRows) {
+		fmt.Fprintln(stderr, warning.Line())
 	}
 	if !o.inherit && d.share == 0 && o.ID > o.Nodes {
 		warning := note.Warningf("this node gets no training rows, because its ID is above --num-nodes %d; "+

@@ -17,6 +17,7 @@ import (
 type File struct {
 	*dataset.Set
 	Description string // the classes, their column, and what was left out; safe for terminals
+	OmittedRows int    // the number of rows that were left out for a missing value
 }
 
 // Summary says in one line what the nodes learn from.
@@ -198,7 +199,8 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 	}
 
 	marksErr := problem.AsUsage(b.marks.Check(p.Separator))
-	return File{Set: set, Description: b.describe(p)}, cmp.Or(marksErr, classesErr)
+	file := File{Set: set, Description: b.describe(p), OmittedRows: b.incomplete.rows}
+	return file, cmp.Or(marksErr, classesErr)
 }
 
 // describe returns the text of File.Description.

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/dataset"
 	"gossip/internal/core/gossip"
+	"gossip/internal/files/datafile"
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 )
@@ -32,7 +33,8 @@ func (w *Sweep) AllLearn() bool {
 // not need the data file.
 type DataInfo struct {
 	dataset.Size
-	Summary string `json:"summary"`
+	Summary     string `json:"summary"`
+	OmittedRows int    `json:"omitted_rows,omitempty"` // see datafile.File
 }
 
 // readData reads the training data. It returns nil if no protocol learns.
@@ -44,7 +46,7 @@ func (s *Scenario) readData() (*dataset.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Data = DataInfo{Size: file.Size(), Summary: file.Summary()}
+	s.Data = DataInfo{Size: file.Size(), Summary: file.Summary(), OmittedRows: file.OmittedRows}
 	return file.Set, nil
 }
 
@@ -60,6 +62,7 @@ func (w *Sweep) noteData() {
 		path = s.asWritten(path)
 	}
 	w.Notes.AddTexts(note.Data, cmp.Or(path, "the synthetic data")+" has "+s.Data.Summary)
+	w.Notes.Add(datafile.Warnings(s.Data.Size, s.Data.OmittedRows)...)
 }
 
 // noteFewRows adds a note if there are fewer training rows than nodes.
