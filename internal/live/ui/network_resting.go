@@ -27,7 +27,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	}
 
 	r.Names = rec.File.Labels(r.IDs)
-	r.Note = rec.File.Note
+	r.AddNotes(rec.File.Note)
 	r.SetCoordinates(rec.File.Positions)
 	addActivePartitions(&r, rec.Faults)
 

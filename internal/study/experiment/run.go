@@ -16,6 +16,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
 )
 
 // Run is the result of one run.
@@ -148,12 +149,17 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
 	}
 	run.Number = number
+	addCircumstances(&run, d.Points[point].Setup, cfg)
+	return run, nil
+}
+
+// addCircumstances adds what a driver does not know to a finished run: facts about its origin, hubs and faults.
+func addCircumstances(run *Run, setup *scenario.Setup, cfg runspec.Config) {
 	run.Origin = originOf(cfg)
-	run.MissesHubs = d.Points[point].Setup.MissesHubs(cfg.Graph)
+	run.MissesHubs = setup.MissesHubs(cfg.Graph)
 
 	// The simulator knows only the timeline, which omits the faults that select nothing.
-	run.IdleFaults = d.Points[point].Setup.Faults.WhyIdle(cfg.Faults, sceneOf(cfg), run.IdleFaults)
-	return run, nil
+	run.IdleFaults = setup.Faults.WhyIdle(cfg.Faults, sceneOf(cfg), run.IdleFaults)
 }
 
 // sceneOf describes the network of a run to its faults.
@@ -201,11 +207,11 @@ type Inspector func(trace.Record, *sim.Worker)
 
 // Trace sets up the first run. The returned function makes the run and writes its trace.
 func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
-	return d.TraceWithResult(new(measure.Result), inspectors...)
+	return d.TraceWithResult(new(Run), inspectors...)
 }
 
 // TraceWithResult is like Trace, but the returned function also stores the result of the run.
-func (d *Design) TraceWithResult(result *measure.Result, inspectors ...Inspector) (
+func (d *Design) TraceWithResult(run *Run, inspectors ...Inspector) (
 	write func(context.Context, io.Writer) error, err error) {
 	setup := d.Points[0].Setup
 	cfg, err := setup.Config(d.Scenario.Seed.Value)
@@ -227,10 +233,11 @@ func (d *Design) TraceWithResult(result *measure.Result, inspectors ...Inspector
 			}
 		})
 
-		*result, err = worker.Run(ctx, cfg)
+		run.Result, err = worker.Run(ctx, cfg)
 		if err != nil {
 			return err
 		}
-		return writer.End(result.End)
+		addCircumstances(run, setup, cfg)
+		return writer.End(run.End)
 	}, nil
 }

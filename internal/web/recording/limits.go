@@ -3,10 +3,9 @@ package recording
 import (
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 )
 
@@ -56,9 +55,12 @@ func (b *boundedTrace) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// AddNotes appends sentences to Note. It skips empty sentences.
-func (r *Recording) AddNotes(notes ...string) {
-	all := append([]string{r.Note}, notes...)
-	all = slices.DeleteFunc(all, func(note string) bool { return note == "" })
-	r.Note = strings.Join(all, ". ")
+// AddNotes appends a line to Note for each sentence that is not empty.
+func (r *Recording) AddNotes(sentences ...string) {
+	for _, n := range note.Of(note.General, sentences...) {
+		if r.Note != "" {
+			r.Note += "\n"
+		}
+		r.Note += n.String()
+	}
 }

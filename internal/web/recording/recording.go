@@ -27,7 +27,7 @@ type Recording struct {
 	Messages []Message `json:"messages"`
 
 	Names []string `json:"names,omitempty"` // the name of each node; see nodename.Table.Labels
-	Note  string   `json:"note,omitempty"`  // remarks for the user, such as how the file of the topology was read
+	Note  string   `json:"note,omitempty"`  // one note per line, such as how the file of the topology was read
 
 	// Coordinates has the latitude and the longitude of each node in degrees, or nil for a node without them. It is
 	// empty if no node has any.
@@ -140,7 +140,7 @@ func (r *Recording) SetGraph(g *topology.Graph, spec topology.Spec) {
 		r.IDs = append(r.IDs, id)
 	}
 	r.Names = nodename.FromFile(g.FileInfo()).Labels(r.IDs)
-	r.Note = g.FileInfo().Note()
+	r.AddNotes(g.FileInfo().Note())
 
 	coordinates := make(map[int][2]float64)
 	for i, id := range r.IDs {

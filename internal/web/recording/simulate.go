@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"gossip/internal/base/note"
-	"gossip/internal/model/measure"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
 )
 
@@ -81,7 +81,7 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	if err != nil {
 		return nil, err
 	}
-	recording.Observed = observedMetrics(design.Points[0].Setup.Request, &result)
+	recording.Observed = observedMetrics(design.Points[0].Setup.Request, &result.Result)
 
 	series := result.Series
 	if recording.IsCut && len(charted) > 0 {
@@ -91,14 +91,18 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	}
 	recording.addCurves(charted, series)
 
-	recording.AddDesignNotes(design.Notes)
+	notes := design.Notes
+	if !recording.IsCut { // a run that was cut has no results
+		notes = report.NotesOfFirstRun(design, result)
+	}
+	recording.AddDesignNotes(notes)
 	recording.noteOmissions(design)
 	return recording, nil
 }
 
 // recordTrace makes the first run of a design, and converts its trace to a recording while the run is in progress. The
 // result is empty if the recording is cut.
-func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, result measure.Result, _ error) {
+func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, result experiment.Run, _ error) {
 	inspectors := newInspectors(design.Points[0].Setup)
 	var functions []experiment.Inspector
 	for _, each := range inspectors {

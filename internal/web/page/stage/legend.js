@@ -224,9 +224,13 @@ function judgedEntries({ data: { judged } }, theme) {
  * @returns {string[]} what to know about the runs; a note on only one of two sides begins with its title
  */
 function runNotes(sides) {
-  const texts = sides.map(({ data }) => withFlagHelp(data.note ?? ''));
-  return new Set(texts).size === 1 ? texts.slice(0, 1).map((text) => text && `Note: ${text}`)
-    : texts.map((text, i) => text && `Note on ${sides[i].data.title}: ${text}`);
+  const lists = sides.map(({ data }) => data.note?.split('\n') ?? []);
+  const firstWithFlag = lists.flat().find((text) => withFlagHelp(text) !== text); // only this one gets the help
+  return lists.flatMap((texts, i) => texts.map((text) => {
+    const isShared = lists.every((list) => list.includes(text));
+    const label = isShared ? 'Note' : `Note on ${sides[i].data.title}`;
+    return `${label}: ${text === firstWithFlag ? withFlagHelp(text) : text}`;
+  }));
 }
 
 /**
