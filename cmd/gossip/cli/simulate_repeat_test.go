@@ -25,6 +25,8 @@ func TestResultsRepeat(t *testing.T) {
 		"-n 9 --fault 'crash 0..20%:10% at 5ms' --size 1KB,2KB --fault 'cut 1,2 -> rest' --baseline size=1KB --runs 2",
 		"-n 20 --upload '20%=1Gbit,rest=50Mbit;1MB' --latency normal:9ms,1ms,5ms --baseline upload=20%=1Gbit,rest=50Mbit",
 		"--preset consul-lan -n 8 --fault 'crash 7 at 1s' --param suspicion_mult=4,2 --runs 2",
+		"-n 20 --messages 10 --runs 2", // the recorded default latency must not add a note
+		"--preset consul-lan -n 8 --protocol serf --fault 'crash 7 at 1s' --loss 50% --until 1100ms --runs 2",
 		"--preset bitcoin -n 30,40 --runs 2",
 		"--preset ethereum -n 20 --protocol dedup,gossipsub --param d=3 --metrics t_50 --runs 2",
 		"--protocol push,pull -n 8 --runs 2",

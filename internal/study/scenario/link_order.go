@@ -3,7 +3,6 @@ package scenario
 import (
 	"cmp"
 	"math/rand/v2"
-	"slices"
 
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
@@ -20,15 +19,22 @@ func (w *Sweep) noteLinkOrder(p Point) {
 		return
 	}
 
-	// A user who has not chosen the latency is told only of a large effect.
+	// With the default latency, only a large effect gets a note.
 	notable := 1.5
-	if slices.ContainsFunc([]string{"latency", "latency-between", "latency-jitter"}, w.Scenario.IsGiven) {
+	if !w.Scenario.hasDefaultLatency() {
 		notable = 1.2
 	}
 	if slowdownByOrder(typicalLatency(s.Links), s.Load) >= notable {
 		w.addNote("with a random latency, packets wait for earlier ones on their link, as in TCP; " +
 			"--datagrams lets them overtake")
 	}
+}
+
+// hasDefaultLatency reports whether no flag changes the latency. It compares the value of --latency, because results
+// record the default, which therefore counts as given when they are repeated.
+func (s *Scenario) hasDefaultLatency() bool {
+	isDefault := s.Text("latency") == s.Flag("latency").Default
+	return isDefault && !s.IsGiven("latency-between") && !s.IsGiven("latency-jitter")
 }
 
 // typicalLatency returns the latency that takes the most time on the way of a message.

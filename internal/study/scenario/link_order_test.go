@@ -22,6 +22,7 @@ func TestTheNoteOnTheOrderOfPackets(t *testing.T) {
 		"--latency exp:100ms --messages 100 --rate 2":           false,
 		"--latency 100ms --messages 100":                        false,
 		"--latency world --latency-jitter exp:2ms --messages 9": false,
+		"--messages 20 --latency 5ms..20ms":                     false,
 		"--messages 20":                                         false,
 		"--messages 100 --rate 50":                              false,
 	} {

@@ -138,14 +138,13 @@ func (w *Sweep) axesOfParam(typed string) (keys []string) {
 
 // repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,
 // and the defaults that differ between commands. It omits the flags that the preset will set again, except the flags
-// of the topology.
+// of the topology. A typed flag stays even if it has the preset's value, because it can choose metrics and their notes.
 func (w *Sweep) repeatingFlags(runs int) []string {
 	s := w.Scenario
 	first := w.Points[0]
 	isSetByPreset := func(flag string) bool {
-		name, value, _ := strings.Cut(flag, "=")
-		presetValue := s.Preset.Flag(name)
-		return presetValue != "" && value == presetValue && !isTopologyFlag(name)
+		name, _, _ := strings.Cut(flag, "=")
+		return s.Preset.HasSet(name) && name != topologyKey && !isTopologyFlag(name)
 	}
 	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), isSetByPreset)
 
