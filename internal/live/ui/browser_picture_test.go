@@ -31,6 +31,7 @@ func testPicture(t *testing.T, ctx context.Context) {
 		drawSidesApart(p)
 		standOnACircle(p)
 		showNames(p)
+		showEachNoteApart(p)
 		placeOnTheEarth(p)
 		touchThePicture(p)
 		refuseToSaveNothing(p)
