@@ -125,10 +125,6 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given
 
 // noteRemainingMessages says what a benchmark with texts of this size leaves behind.
 func (c *cli) noteRemainingMessages(size int) {
-	if c.quiet {
-		return
-	}
-
 	state := "marked as read; gossip get-messages NODE unread omits them"
 	if size < filler.MinMarkedSize {
 		state = "and are too short to be marked as read"

@@ -227,7 +227,7 @@ func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.D
 		return err
 	}
 
-	// The page has all notes. The terminal repeats those about the command line.
+	// The page shows the notes on the run, so the terminal needs only those about the command line.
 	c.printNotes(d.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
 	return o.webUI.open(ctx, c, web.Options{}, query)
 }

@@ -139,8 +139,8 @@ func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, 
 // AddDesignNotes adds the notes that gossip simulate would print. Call it after SetGraph and PlaceInCities.
 func (r *Recording) AddDesignNotes(notes note.List) {
 	notes = notes.Without(note.Graph) // SetGraph has added that note
-	if r.InCities {                   // the map shows what the note on the cities says
-		notes = notes.Without(note.Latency)
+	if r.InCities {
+		notes = notes.Without(note.Latency) // the map shows what the note on the cities says
 	}
 	r.AddNotes(notes.StartingWith(note.Latency, note.Default, note.Param, note.Refused).Strings()...)
 }
