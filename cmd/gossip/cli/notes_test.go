@@ -116,7 +116,7 @@ func TestEveryFormatSaysHowTheInputWasRead(t *testing.T) {
 	for line, phrases := range map[string][]string{
 		"full -n 4 --protocol learning --data data.csv": {"left out 92 of 100 rows", "is measured on 2 rows"},
 		"file rtt.csv --latency edges":                  {"line 1 was read as a header"},
-		"full --rtt-matrix rtt.csv":                     {"3 pairs without a time"},
+		"full -n 4 --rtt-matrix rtt.csv":                {"3 pairs without a time"},
 	} {
 		for _, format := range []string{"text", "json", "csv", "markdown", "latex"} {
 			shown, stderr := simulateOutput(t, line+" --runs 1 --seed 1 -o "+format)

@@ -46,6 +46,19 @@ func TestResultsRepeat(t *testing.T) {
 	}
 }
 
+func TestNotesRepeatInAnotherDirectory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("dir", 0o700))
+	writeFiles(t, map[string]string{"dir/rtt.csv": roundTrips, "dir/s.toml": "rtt-matrix = 'rtt.csv'"})
+	first, _ := simulateOutput(t, "--scenario dir/s.toml -n 4 --runs 1 --seed 1 -o json")
+	assert.Contains(t, first, `"readings":["rtt.csv: `)
+
+	t.Chdir("dir")
+	writeFiles(t, map[string]string{"results.json": first})
+	again, _ := simulateOutput(t, "--scenario results.json -o json")
+	assert.Equal(t, first, again)
+}
+
 func TestRepeatingChecksTheInputs(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const graph = "1 2\n2 3\n"

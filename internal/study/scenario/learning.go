@@ -11,7 +11,6 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/datafile"
 	"gossip/internal/model/runspec"
-	"gossip/internal/model/settings"
 )
 
 // This file reads the training data of protocols that learn, and makes the notes about that data.
@@ -57,10 +56,7 @@ func (w *Sweep) noteData() {
 		return
 	}
 
-	path := s.Text("data")
-	if s.Command.Has(settings.Sweeps) { // the results must not depend on the working directory
-		path = s.asWritten(path)
-	}
+	path := s.pathInNotes(s.Text("data"))
 	w.Notes.AddTexts(note.Data, cmp.Or(path, "the synthetic data")+" has "+s.Data.Summary)
 	w.Notes.Add(datafile.Warnings(s.Data.Size, s.Data.OmittedRows)...)
 }

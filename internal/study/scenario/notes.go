@@ -3,6 +3,7 @@ package scenario
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/base/note"
@@ -20,7 +21,7 @@ func (w *Sweep) noteSettings() {
 	s := w.Scenario
 	w.Notes.AddTexts(note.Arguments, s.InputNotes...)
 	w.Notes.AddTexts(note.Graph, w.File.Note())
-	w.Notes.AddTexts(note.Latency, s.network.notes...)
+	w.noteLatencies()
 	w.Notes.AddTexts(note.Default, s.Preset.Notes...)
 	w.noteUnusedNumbers()
 
@@ -46,6 +47,28 @@ func (w *Sweep) noteRuns(p Point) {
 // isComparison reports whether the sweep belongs to gossip compare. That command publishes one message at a time, and
 // chooses the origins and the length of a run itself.
 func (w *Sweep) isComparison() bool { return w.Scenario.Command == settings.Compare }
+
+// noteLatencies says where the latencies come from. The note on a matrix begins with the path of its file.
+func (w *Sweep) noteLatencies() {
+	s := w.Scenario
+	for _, reading := range s.network.notes {
+		for _, file := range s.InputFiles() {
+			if rest, namesFile := strings.CutPrefix(reading, file.Path+": "); namesFile {
+				reading = s.pathInNotes(file.Path) + ": " + rest
+			}
+		}
+		w.Notes.AddTexts(note.Latency, reading)
+	}
+}
+
+// pathInNotes returns what notes call an input file. The notes of simulate and run are a part of their results, which
+// must not depend on the working directory.
+func (s *Scenario) pathInNotes(path string) string {
+	if s.Command.Has(settings.Sweeps) {
+		return s.asWritten(path)
+	}
+	return path
+}
 
 // noteParams adds the notes about parameters that were adapted, or that the real system refuses. They use the names
 // that the user has typed.
