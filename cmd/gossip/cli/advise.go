@@ -193,6 +193,7 @@ func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options)
 		return err
 	}
 
+	c.printNotes(answer.Notes)
 	if err := c.print(answer); err != nil {
 		return err
 	}

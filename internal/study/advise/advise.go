@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/model/fault"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -117,6 +119,8 @@ type Advice struct {
 	Rule        string          `json:"rule"` // how the recommendation was chosen, in words
 	Candidates  []Candidate     `json:"candidates"`
 	Recommended *Recommendation `json:"recommended"` // null if nothing meets the reliability
+
+	Notes note.List `json:"-"` // the notes on the scenario that checks the recommendation
 }
 
 // Recommendation names the recommended protocol, and has the commands that start and check it.
@@ -167,6 +171,12 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 			CheckCommand: shellLine(chosen.Repeat),
 			CheckArgs:    chosen.Repeat[1:],
 		}
+
+		checked, err := scenario.Parse(chosen.Repeat[2:]...) // without "gossip simulate"
+		if err != nil {
+			return a, fmt.Errorf("set up protocol %s: %w", chosen.Protocol, err)
+		}
+		a.Notes = checked.Notes
 	}
 	return a, nil
 }

@@ -108,6 +108,9 @@ func (n *network) findUnmodeled() {
 func (n *network) wholeScenario() (*scenario.Sweep, error) {
 	q := n.question
 	words := slices.Concat(q.presetWords(), paramWords(q.Params), q.incidentWords())
+	if q.Loss > 0 {
+		words = append(words, "--loss", fmt.Sprint(q.Loss))
+	}
 	if q.Until != "" {
 		words = append(words, "--until", q.Until)
 	} else if len(q.Faults) == 0 { // each check sets its own length, so no note must ask for one
