@@ -361,7 +361,9 @@ func TestEveryMetricIsPossibleWhereItIs(t *testing.T) {
 			_, measured := r.Value(m.Name)
 			network := &settings.Network{Nodes: n, Protocol: cfg.Protocol,
 				Load: settings.Load{Count: len(cfg.Messages)}}
-			assert.Equal(t, measured, settings.Unmet(m.Needs(), "", network) == nil, "%s of %s", m.Name, info.Name)
+			isPossible := settings.Unmet(m.Needs(), "", network) == nil
+			assert.Equal(t, isPossible, measured, "%s must be computed for %s exactly if its scope allows it",
+				m.Name, info.Name)
 		}
 	}
 	r := run(t, runspec.Config{

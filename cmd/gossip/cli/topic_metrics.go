@@ -6,15 +6,24 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/measure"
 	"gossip/internal/plugin/catalog"
 )
 
 func newMetricsTopic(c *cli) *cobra.Command {
+	metrics := measure.Metrics()
+	var pooled []string
+	for _, m := range metrics {
+		if m.IsPooled {
+			pooled = append(pooled, m.Name)
+		}
+	}
+
 	introduction := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds " +
 		"with --synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
-		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
+		"per-message metric is the mean over the messages, but " + text.And(pooled) + " take all deliveries " +
 		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
 		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
 		"After its unit, each metric lists the rows that it can have besides --per run. With --per time, a metric " +
@@ -24,7 +33,6 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
-	metrics := measure.Metrics()
 	parts := []string{introduction}
 	for _, observer := range catalog.Observers() {
 		parts = append(parts, observerHelp(observer))

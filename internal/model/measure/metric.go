@@ -39,7 +39,8 @@ type Metric struct {
 
 	IsPrecise      bool `json:"-"` // readers compare the digits of the value, so tables show more of them
 	IsBiasedByMass bool `json:"-"` // the value is wrong if an aggregation has lost or added mass
-	IsAddedLater   bool `json:"-"` // a merge is refused if it needs the metric from the parts of an earlier release
+	IsPooled       bool `json:"-"` // the value takes the deliveries of all messages together, and is no mean over them
+	IsAddedLater   bool `json:"-"` // earlier releases lack the metric, although it needs no request
 
 	needsDetails      bool // the values of single nodes need a count of the packets of each node and message
 	followsMembership bool // a membership changes the value from one of its periods to the next
@@ -104,13 +105,13 @@ const (
 	AlwaysFinal                          // the value does not wait for the messages or the estimates
 )
 
-// Measured says which runs spend the time to measure a metric.
+// Measured says which runs have a metric.
 type Measured uint8
 
 // The occasions to measure a metric.
 const (
 	InEachRun   Measured = iota // each run that meets the Needs
-	OnRequest                   // the runs whose Request has the metric; the computation must check that
+	OnRequest                   // the runs whose Request has the metric; see Result.DropUnrequested
 	WithOverlay                 // OnRequest, and each run whose membership builds an overlay
 )
 

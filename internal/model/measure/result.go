@@ -119,3 +119,13 @@ func (r *Result) CopyMetrics(wanted []Metric, from *Result) {
 
 // Others returns the values of all metrics that are not built in, by name. The caller must not change the map.
 func (r *Result) Others() map[string]float64 { return r.others }
+
+// DropUnrequested removes the metrics that a run has only OnRequest, unless the request has them. So a cheap
+// computation need not look at the request, and still adds no column to the default output.
+func (r *Result) DropUnrequested(q Request) {
+	for i := range builtIn {
+		if builtIn[i].Measured == OnRequest && !q.Has(builtIn[i].Name) {
+			r.measured[i] = false
+		}
+	}
+}

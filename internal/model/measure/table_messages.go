@@ -127,15 +127,18 @@ var metricsOfMessages = [...]Metric{{
 	Definition: "relative message redundancy: copies received per delivery from a peer, minus 1; 0 for a spanning " +
 		"tree, and never negative. It compares protocols only at equal coverage",
 	rows:       ofMessages,
+	IsPooled:   true,
 	WhyMissing: NotSpreadReason,
 }, {
 	Name: "ldh", Family: Hops, Unit: "hops", Axis: "last delivery hop", Source: leitao,
 	Definition: "last delivery hop: the maximum hop count of any delivery at a live node",
 	rows:       ofMessages,
+	IsPooled:   true,
 }, {
 	Name: "mean_hop", Family: Hops, Unit: "hops", Axis: "mean hop count", Source: common,
 	Definition: "mean hop count of the deliveries at live nodes, including the origin with 0 hops",
 	rows:       ofMessages,
+	IsPooled:   true,
 }, {
 	Name: "changed_delivered", Family: Copies, Unit: "fraction", Axis: "deliveries with a changed text", Source: common,
 	Definition: "with a corrupt fault: fraction of the deliveries at live honest nodes in which the text was not " +

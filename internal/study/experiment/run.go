@@ -149,6 +149,7 @@ func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number 
 		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
 	}
 	run.Number = number
+	run.DropUnrequested(cfg.Request)
 	addCircumstances(&run, d.Points[point].Setup, cfg)
 	return run, nil
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"context"
 	"math"
 	"slices"
 	"testing"
@@ -9,7 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/measure"
+	"gossip/internal/model/runspec"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // hasRows reports whether a run has rows of a metric. A curve must have a value before the end of the run.
@@ -59,5 +63,17 @@ func TestTheSimulatorComputesWhatEachRowDeclares(t *testing.T) {
 				assert.True(t, hasRows(reportOf(t, d).Points[0].Runs[0], m, per), "no rows for --per %s", per)
 			}
 		})
+	}
+}
+
+func TestAMetricOnRequestIsNoDefaultColumn(t *testing.T) {
+	for flags, want := range map[string][]string{"": {"end_time"}, "--metrics all": {"end_time", "load"}} {
+		d := designOf(t, flags)
+		d.Make = func(context.Context, *sim.Worker, runspec.Config) (run experiment.Run, _ error) {
+			run.Set("end_time", 1)
+			run.Set("load", 2)
+			return run, nil
+		}
+		assert.Equal(t, want, scenario.MetricNames(reportOf(t, d).metrics()))
 	}
 }
