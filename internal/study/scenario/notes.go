@@ -31,7 +31,7 @@ func (w *Sweep) noteSettings() {
 	}
 }
 
-// noteRuns adds the notes about the runs of a point, for the commands that measure runs: simulate, run and compare.
+// noteRuns adds the notes about the runs of a point, for every command that measures runs.
 func (w *Sweep) noteRuns(p Point) {
 	w.noteModel(p.Setup, p.Edges)
 	w.noteWorkload(p)
