@@ -178,7 +178,11 @@ func (w *Sweep) noteFaults(p Point) {
 	s := p.Setup
 	dropsWithMembership := s.Faults.Has(fault.Drop) && p.HasMembership()
 	if dropsWithMembership && (w.isIdle(p) || s.Protocol.Membership().FullView) {
-		w.addNote("drop makes nodes withhold messages, but they answer probes; " + fault.LossHint)
+		sentence := "drop makes nodes withhold messages, but they answer probes"
+		if !w.isComparison() { // it refuses the fault that the hint names
+			sentence += "; " + fault.LossHint
+		}
+		w.addNote(sentence)
 	}
 	if p.Writes() && s.Faults.Has(fault.Corrupt) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
