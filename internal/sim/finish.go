@@ -29,12 +29,15 @@ func allParts() []part {
 // partOf returns the part that a sample must measure for a metric.
 func partOf(m measure.Metric) part {
 	switch {
+	// These metrics have their own parts, whichever kind of run has them.
 	case m.IsRate():
 		return (*simulation).setCounts
 	case m.Family == measure.Declared:
 		return (*simulation).setMeasurements
 	case m.Family == measure.Graph:
 		return (*simulation).sampleGraphMetrics
+
+	// Each kind of run has a part. Coverage alone has a faster one.
 	case m.HasNeed(settings.Aggregation):
 		return (*simulation).setEstimateMetrics
 	case m.HasNeed(settings.Learning):
@@ -47,6 +50,8 @@ func partOf(m measure.Metric) part {
 		return (*simulation).setCoverage
 	case m.HasNeed(settings.Spreading):
 		return (*simulation).setSpreadMetrics
+
+	// Every run has the remaining metrics.
 	case m.Family == measure.Effort:
 		return (*simulation).setLoadMetrics
 	}

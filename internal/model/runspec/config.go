@@ -94,7 +94,7 @@ type Config struct {
 
 // Message is a text that a client publishes.
 type Message struct {
-	At     time.Duration // since the start of the run
+	At     time.Duration // the time since the start of the run
 	Origin int           // the ID of the node that accepts the message
 	Text   string        // "" means "m1" for the first message, "m2" for the second, and so on
 	Relays uint8         // relay limit; 0 means 1
@@ -115,14 +115,14 @@ func (c Config) Dataset() *dataset.Set {
 
 // Eviction is a client's request that a node release the tokens of a member; see gossip.Evict.
 type Eviction struct {
-	At           time.Duration // since the start of the run
+	At           time.Duration // the time since the start of the run
 	Node, Member int
 }
 
 // Write is a change of the shared state by a client. A dead node does not accept it, and no node accepts a write to a
 // key that holds another kind of value.
 type Write struct {
-	At   time.Duration // since the start of the run
+	At   time.Duration // the time since the start of the run
 	Node int
 	crdt.Write
 }

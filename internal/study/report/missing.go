@@ -77,7 +77,9 @@ func (r *Report) gapOf(p Summary, metric string) (g gap, hasGap bool) {
 // whyMissing returns the reason why a run of a point has no value of a metric.
 func (r *Report) whyMissing(p Summary, run experiment.Run, m measure.Metric) string {
 	isReal := r.design.Scenario.Command == settings.Run
+
 	switch {
+	// These reasons follow from the settings, and from who measures the metric.
 	case !p.Expects(m):
 		return whyNotExpected(p, m)
 	case m.IsObserved():
@@ -88,6 +90,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m measure.Metric) str
 		return "real processes do not measure this; try gossip simulate"
 	case isReal && m.Real == measure.FromCounters && hasOutages(p):
 		return "a real node that is down or paused cannot report its packets"
+
+	// These reasons depend on the run.
 	case m.HasNeed(settings.Spreading) && !has(run, "coverage"):
 		return r.whyNoCoverage(p, run)
 	case !isReal && isUnknownToRelease(p, run, m):
@@ -100,6 +104,8 @@ func (r *Report) whyMissing(p Summary, run experiment.Run, m measure.Metric) str
 		return cmp.Or(whyNoWholeRound(p, run), m.WhyMissing)
 	case m.Family == measure.Graph && run.Live > peergraph.MaxUnequalViews && detectsFailures(*p.Point):
 		return "the full views of more than " + text.Thousands(peergraph.MaxUnequalViews) + " live nodes differ"
+
+	// Otherwise the row of the metric may have a reason.
 	case m.WhyMissing != "":
 		return m.WhyMissing
 	case isReal:

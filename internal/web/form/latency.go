@@ -26,7 +26,7 @@ func latencySources() []Option {
 	return []Option{
 		{worldLatency, "Cities around the world", "Each node is in a random city, and the distance gives the latency."},
 		{"geo", "From the coordinates", "A packet takes as long as light in a fiber between the two places."},
-		{"edges", "From the edges", "The number on each edge of the file is its latency in milliseconds."},
+		{"edges", "From the edges", "The number on each edge of the file is its latency, by default in milliseconds."},
 	}
 }
 
