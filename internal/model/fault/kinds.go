@@ -44,6 +44,9 @@ type Kind struct {
 	takesValue bool     // the fault may have a value after "with"
 	redraws    bool     // the fault needs "every"; each occurrence draws new nodes, and lasts until the next
 
+	usualNodes string // the nodes that Suggest adds to a fault without any; "" means one random node
+	usualValue string // a required keyword with the value that Suggest adds, such as "by 10"
+
 	// end is the keyword with which String writes the end of the fault: keyFor (as in "at 1s for 2s") or keyTo (as in
 	// "from 1s to 3s"). It is "" if the fault has no duration.
 	end string
@@ -71,7 +74,7 @@ func Kinds() []Kind {
 			Doc: "The nodes terminate without notice and lose everything they stored. With \"for\", they " +
 				"restart empty after that time.",
 			Examples: []string{"crash 30% at 2s", "crash 3,7 at 2s for 5s"},
-			aliases:  []string{"kill", "fail", "stop", "down", "die", "remove", "end"},
+			aliases:  []string{"kill", "fail", "stop", "down", "die", "remove", "end", "failure", "offline", attackWord},
 			end:      keyFor,
 			changes:  crash,
 		},
@@ -90,9 +93,10 @@ func Kinds() []Kind {
 			Synopsis: "restart NODES at TIME",
 			Doc: "Crashed nodes restart empty; live nodes are not affected. A percentage refers to the " +
 				"crashed nodes.",
-			Examples: []string{"restart 3,7 at 9s", "restart all at 9s"},
-			aliases:  []string{"recover", "start", "revive", "up", "rejoin", "reboot"},
-			changes:  restart,
+			Examples:   []string{"restart 3,7 at 9s", "restart all at 9s"},
+			aliases:    []string{"recover", "start", "revive", "up", "rejoin", "reboot"},
+			usualNodes: "all",
+			changes:    restart,
 		},
 		{
 			Name:     "join",
@@ -111,19 +115,21 @@ func Kinds() []Kind {
 				"then PERCENT of the live nodes crash, as with crash. When the churn ends, all of them are " +
 				"back. Without \"to\", it lasts until " +
 				"--until, or else for " + text.Amount(defaultIntervals, "interval") + ".",
-			Examples: []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
-			aliases:  []string{"turnover"},
-			redraws:  true,
-			end:      keyTo,
-			check:    checkChurn,
-			changes:  crash,
+			Examples:   []string{"churn 5% every 10s from 1s", "churn 10% every 2s from 1s to 9s"},
+			aliases:    []string{"turnover"},
+			usualNodes: "10%",
+			usualValue: "every 1s",
+			redraws:    true,
+			end:        keyTo,
+			check:      checkChurn,
+			changes:    crash,
 		},
 		{
 			Name:     "pause",
 			Synopsis: "pause NODES at TIME [for TIME]",
 			Doc:      "The nodes are suspended, and packets to them are held until they resume.",
 			Examples: []string{"pause 7 at 2s for 5s", "pause 3 nodes for 12s every 40s from 1m"},
-			aliases:  []string{"suspend", "freeze", "hang", "sleep"},
+			aliases:  []string{"suspend", "freeze", "hang", "stall", "sleep"},
 			end:      keyFor,
 			changes:  pause,
 		},
@@ -132,23 +138,25 @@ func Kinds() []Kind {
 			Synopsis: "lag NODES by DELAY from TIME [to TIME]",
 			Doc: "The nodes are starved of CPU, and handle each packet from another node DELAY late. Their timers " +
 				"and their own packets are on time.",
-			Examples: []string{"lag 7 by 2s from 1m to 5m"},
-			aliases:  []string{"starve", "starved", "overload", "cpu", "throttle"},
-			amount:   delayAmount,
-			end:      keyTo,
-			changes:  lag,
+			Examples:   []string{"lag 7 by 2s from 1m to 5m"},
+			aliases:    []string{"starve", "starved", "overload", "cpu", "throttle"},
+			usualValue: "by 1s",
+			amount:     delayAmount,
+			end:        keyTo,
+			changes:    lag,
 		},
 		{
 			Name:     "partition",
 			Synopsis: "partition GROUP [| GROUP]... from TIME [to TIME]",
 			Doc: "Links between different groups break, and reconnect when the partition ends. A GROUP has " +
 				"the syntax of NODES. Nodes that are in no group form one more group.",
-			Examples:  []string{"partition 1..50 | 51..100 from 1s to 4s", "partition 50% from 1s to 4s"},
-			aliases:   []string{"split", "divide", "separate", "isolate"},
-			separator: bar,
-			end:       keyTo,
-			check:     checkPartition,
-			changes:   partition,
+			Examples:   []string{"partition 1..50 | 51..100 from 1s to 4s", "partition 50% from 1s to 4s"},
+			aliases:    []string{"split", "divide", "separate", "isolate", "netsplit", "split-brain"},
+			usualNodes: "50%",
+			separator:  bar,
+			end:        keyTo,
+			check:      checkPartition,
+			changes:    partition,
 		},
 		{
 			Name:     "cut",
@@ -158,7 +166,7 @@ func Kinds() []Kind {
 				"\"by\" drops only that share of the packets, and \"on udp\" only datagrams, such as probes.",
 			Examples: []string{"cut 1,2 -> 3,4 from 1s to 2s", "cut 1..40 -> rest by 20% from 1m to 11m",
 				"cut 7 <-> rest on udp from 1m"},
-			aliases:   []string{"block", "sever", "mute", "blackhole"},
+			aliases:   []string{"block", "sever", "mute", "blackhole", "break", "disconnect"},
 			separator: arrow,
 			amount:    lossAmount,
 			end:       keyTo,
@@ -166,21 +174,22 @@ func Kinds() []Kind {
 			changes:   cut,
 		},
 		{
-			Name:     "slow",
-			Synopsis: "slow NODES by FACTOR from TIME [to TIME]",
-			Doc:      "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
-			Examples: []string{"slow 10% by 10 from 1s to 5s"},
-			aliases:  []string{"delay", "latency", "degrade"},
-			amount:   factorAmount,
-			end:      keyTo,
-			changes:  slow,
+			Name:       "slow",
+			Synopsis:   "slow NODES by FACTOR from TIME [to TIME]",
+			Doc:        "Packets from and to the nodes take FACTOR times as long (1 to 1000).",
+			Examples:   []string{"slow 10% by 10 from 1s to 5s"},
+			aliases:    []string{"delay", "latency", "degrade"},
+			usualValue: "by 10",
+			amount:     factorAmount,
+			end:        keyTo,
+			changes:    slow,
 		},
 		{
 			Name:     "reset",
 			Synopsis: "reset NODES at TIME",
 			Doc:      "All links of the nodes break, lose the packets in flight, and reconnect immediately.",
 			Examples: []string{"reset 5% at 1s"},
-			aliases:  []string{"break", "disconnect", "reconnect"},
+			aliases:  []string{"reconnect"},
 			changes:  reset,
 		},
 		{

@@ -20,14 +20,12 @@ func ParseWithNames(text string, clock Clock, names nodename.Table) (Fault, erro
 
 // parseWithNames is parse for a text that may have names of nodes.
 func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
-	faultError := func(err error) error { return problem.Wrap(problem.AsUsage(err), "fault %q", text) }
-
 	withIDs, err := replaceNames(text, names)
 	if err != nil {
-		return Fault{}, faultError(err)
+		return Fault{}, explain(err, text, f.clock)
 	}
 	if f, err = parse(withIDs, f); err != nil {
-		return Fault{}, faultError(err)
+		return Fault{}, explain(err, text, f.clock)
 	}
 
 	usesNames := withIDs != text

@@ -124,9 +124,8 @@ func parseRange(text string) (Range, error) {
 	lastID, lastErr := strconv.ParseUint(strings.TrimSpace(last), 10, intBits)
 	if firstErr != nil || lastErr != nil {
 		hint := nodesHint
-		if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
-			percent := formatFloat(math.Round(share*1e6) / 1e4) // rounded to 4 decimal places
-			hint = "write a fraction of the nodes as a percentage: " + percent + "%"
+		if percentage, isFraction := fractionAsPercentage(text); isFraction {
+			hint = "write a fraction of the nodes as a percentage: " + percentage
 		}
 		return Range{}, refuse(hint, "%q is not a node ID", text)
 	}
@@ -141,6 +140,13 @@ func parseRange(text string) (Range, error) {
 			"the range %s ends before it begins", r)
 	}
 	return r, nil
+}
+
+// fractionAsPercentage turns a number between 0 and 1 into a percentage with up to 4 decimal places.
+func fractionAsPercentage(text string) (percentage string, isFraction bool) {
+	share, err := strconv.ParseFloat(text, 64)
+	isFraction = err == nil && share > 0 && share < 1
+	return formatFloat(math.Round(share*1e6)/1e4) + "%", isFraction
 }
 
 // parseGroups reads the groups of a partition.

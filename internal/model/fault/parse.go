@@ -1,8 +1,6 @@
 package fault
 
 import (
-	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -11,7 +9,6 @@ import (
 
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 )
 
@@ -48,59 +45,24 @@ func (k Kind) keywords(text string) []string {
 	return words
 }
 
-// LossHint gives the form of a fault that loses packets.
-const LossHint = "to lose packets between some nodes, write 'cut 1..4 -> rest by 20% from 1s to 4s'"
-
-// formHint returns a hint for a word such as "flapping", which is not a kind of fault, but describes a particular use
-// of one. The hint shows such faults in full. For any other word, formHint returns "".
-func formHint(word string) string {
-	switch word {
-	case "loss", "lose", "lossy", "lost", "packet", "packetloss", "packet-loss":
-		return LossHint
-	case "udp", "firewall":
-		return "to block UDP, write 'cut 7 <-> rest on udp'"
-	case "stall", "stalls", "gc":
-		return "for nodes that stop, write 'pause 3 nodes for 12s every 40s'; for a slow one, 'lag 7 by 2s'"
-	case "flap", "flaps", "flapping", "flaky":
-		return "repeat a fault: 'pause 7 for 12s every 40s' for a node, " +
-			"'cut 7 <-> rest for 12s every 40s' for its links"
-	}
-	return ""
-}
-
 // sharedKinds returns the table of Kinds, which it builds only once. The caller must not modify the result.
 var sharedKinds = sync.OnceValue(Kinds)
 
 // LookupKind returns the kind of the given name. The error suggests the kind that was probably meant.
 func LookupKind(name string) (Kind, error) {
-	kinds := sharedKinds()
-	names := make([]string, len(kinds))
-	for i, k := range kinds {
+	for _, k := range sharedKinds() {
 		if k.Name == name {
 			return k, nil
 		}
-		names[i] = k.Name
 	}
-
-	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) }) // -1 if none
-	if meant < 0 {
-		if near := text.Nearest(name, names); len(near) > 0 {
-			meant = slices.Index(names, near[0])
-		}
-	}
-
-	hint := "the kinds of fault are " + strings.Join(names, ", ")
-	if meant >= 0 {
-		hint = fmt.Sprintf("did you mean %q? write %s", names[meant], kinds[meant].Synopsis)
-	}
-	return Kind{}, refuse(cmp.Or(formHint(name), hint), "there is no fault %q", name)
+	return Kind{}, refuse(unknownKindHint(name), "there is no fault %q", name)
 }
 
 // Parse reads a fault, such as "crash 30% at 2s". The clock says how its times are written.
 func Parse(text string, clock Clock) (Fault, error) {
 	f, err := parse(text, Fault{clock: clock})
 	if err != nil {
-		return Fault{}, problem.Wrap(err, "fault %q", text)
+		return Fault{}, explain(err, text, clock)
 	}
 	return f, nil
 }
