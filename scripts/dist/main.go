@@ -47,7 +47,7 @@ func main() {
 		err = writeArchives(ctx, *program, strings.Fields(*platforms), *out)
 	}
 	if err != nil {
-		text.WriteError(os.Stderr, err.Error(), problem.HintOf(err))
+		text.WriteError(os.Stderr, err.Error(), problem.HintOf(err), text.NoWrap)
 		os.Exit(1)
 	}
 }

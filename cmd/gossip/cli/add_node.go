@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -96,6 +97,14 @@ The new node has dialed its peers. In the topology dial, it chooses among the re
 
 	markExclusive(cmd, "peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList, "subscribe": c.completeTopics})
+
+	c.checks[cmd] = func(_ context.Context, _ []string) error {
+		if opts.peerList == "" {
+			return nil
+		}
+		_, err := c.parseNodeList(opts.peerList)
+		return err
+	}
 	return cmd
 }
 

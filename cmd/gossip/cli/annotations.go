@@ -17,6 +17,8 @@ import (
 const (
 	// topologyAnnotation marks a command whose arguments are TOPOLOGY [PARAM].
 	topologyAnnotation = "gossip_takes_topology"
+	// noNetworkAnnotation marks a command that does not act on a named network.
+	noNetworkAnnotation = "gossip_no_network"
 	// signedAnnotation holds the index of a command's argument that may be a negative number.
 	signedAnnotation = "gossip_signed_argument"
 	// exclusiveAnnotation holds groups of mutually exclusive flags, each as a list of names separated by spaces. A

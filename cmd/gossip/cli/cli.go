@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"runtime/debug"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -15,6 +17,7 @@ import (
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
@@ -60,6 +63,10 @@ type cli struct {
 	flags  *pflag.FlagSet // the flags of the running command; nil until begin has set them
 	parsed bool           // the command line is valid, and the command has begun
 
+	// checks holds a function for each command that validates more than its flags and its number of arguments. The
+	// function returns the usage error that the command would return, and has no effects. Suggestions depend on it.
+	checks map[*cobra.Command]func(ctx context.Context, args []string) error
+
 	hasOpened atomic.Bool // the command has opened the network
 	warnings  sync.Map    // the set of warnings that warnOnce has printed
 	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
@@ -68,6 +75,7 @@ type cli struct {
 // newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.
 func newCLI(s streams) *cli {
 	c := &cli{streams: s, network: "default", output: outputText}
+	c.checks = make(map[*cobra.Command]func(context.Context, []string) error)
 	if name := s.getenv("GOSSIP_NETWORK"); name != "" {
 		c.network = name
 	}
@@ -98,7 +106,37 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 
 	c.flags = cmd.Flags()
 	c.parsed = true
+	c.warnOfNetworkFlags(cmd)
 	return nil
+}
+
+// warnOfNetworkFlags warns of -N and --state-dir if the command has no use for them, and of a -N that is meant as -n.
+func (c *cli) warnOfNetworkFlags(cmd *cobra.Command) {
+	_, err := strconv.Atoi(c.network)
+	meansNodes := err == nil && cmd.Flag("num-nodes") != nil && !c.flags.Changed("num-nodes")
+	hint := ""
+	if meansNodes {
+		hint = "; for the number of nodes, write -n " + c.network
+	}
+
+	// The web UI of any command can also show a running network.
+	usesNetwork := cmd.Annotations[noNetworkAnnotation] == "" || c.flags.Changed("ui")
+	noEffect := " has no effect, because " + cmd.Name() + " uses no running network"
+	switch {
+	case c.flags.Changed("network") && !usesNetwork:
+		c.warnOnce("-N " + c.network + noEffect + hint)
+	case c.flags.Changed("network") && meansNodes:
+		c.warnOnce("-N " + c.network + " is the name of the network" + hint)
+	}
+	if c.flags.Changed("state-dir") && !usesNetwork {
+		c.warnOnce("--state-dir" + noEffect)
+	}
+}
+
+// checkByRunning makes a command its own check; see cli.checks. The command must do nothing but print.
+func (c *cli) checkByRunning(cmd *cobra.Command) {
+	run := cmd.RunE
+	c.checks[cmd] = func(_ context.Context, args []string) error { return run(cmd, args) }
 }
 
 // wantsJSON reports whether the result is printed as JSON.
@@ -123,7 +161,7 @@ func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 // warnOnce prints a warning unless it was printed before. Any goroutine may call it.
 func (c *cli) warnOnce(warning string) {
 	if _, wasPrinted := c.warnings.LoadOrStore(warning, true); !wasPrinted {
-		fmt.Fprintln(c.err, note.Warningf("%s", warning).Line())
+		fmt.Fprintln(c.err, text.WrapMessage(note.Warningf("%s", warning).Line(), c.errWidth))
 	}
 }
 
@@ -162,6 +200,8 @@ func asksForJSON(args []string) bool {
 		switch {
 		case arg == "--": // no flags follow
 			return false
+		case arg == "--json":
+			return true
 		case arg == "-o" || arg == "--output":
 			if i+1 < len(args) {
 				format = args[i+1]

@@ -26,7 +26,7 @@ warns if removing the link splits the network.`)
 
 // edgeCommand returns the command connect or disconnect.
 func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:     name + " A B",
 		Short:   short,
 		Long:    long + "\n\n" + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
@@ -37,6 +37,9 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes, c.completeNodes),
 	}
+
+	c.checks[cmd] = c.checkNodes(2)
+	return cmd
 }
 
 // runEdgeChange connects or disconnects the two nodes that args name.

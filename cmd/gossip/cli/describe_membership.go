@@ -24,7 +24,7 @@ type membershipResult struct {
 type membershipList []membershipResult
 
 func newDescribeMembershipCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:        "describe-membership [NAME]",
 		Short:      "Describe the memberships and their parameters",
 		SuggestFor: []string{"membership", "memberships"},
@@ -61,6 +61,8 @@ gossip help simulate-metrics.
 		},
 		ValidArgsFunction: completeByPosition(completeMemberships),
 	}
+	c.checkByRunning(cmd)
+	return cmd
 }
 
 func newMembershipResult(info gossip.MembershipInfo) membershipResult {

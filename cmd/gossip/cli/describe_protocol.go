@@ -48,7 +48,7 @@ type paramResult struct {
 }
 
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:        "describe-protocol [NAME]",
 		Short:      "Describe the protocols and their parameters",
 		SuggestFor: []string{"protocol"},
@@ -83,6 +83,8 @@ values, or trains a model.
 		},
 		ValidArgsFunction: completeByPosition(completeProtocols),
 	}
+	c.checkByRunning(cmd)
+	return cmd
 }
 
 func (l protocolList) WriteText(p text.Page) error {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"strconv"
@@ -84,6 +85,11 @@ and marked with "about", unless you pass --exact.
 	fs := cmd.Flags()
 	given.addTo(cmd, settings.DescribeTopology)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		_, err := given.spec(args)
+		return err
+	}
 	return cmd
 }
 

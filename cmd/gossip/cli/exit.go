@@ -7,16 +7,9 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
-	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/model/flags"
-	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 
@@ -132,177 +125,10 @@ func diagnose(err error) errorReport {
 	}
 }
 
-func (r errorReport) printText(w io.Writer) { text.WriteError(w, r.Error, r.Hint) }
+func (r errorReport) printText(w io.Writer, width int) { text.WriteError(w, r.Error, r.Hint, width) }
 
 // printJSON prints the error as one JSON line.
 func (r errorReport) printJSON(w io.Writer) {
 	line, _ := text.JSONLine(r) // cannot fail: the report has only plain fields
 	_, _ = w.Write(line)        // a failure could not be reported either
-}
-
-// wants returns a check of the number of arguments. Each name describes one argument for the error message, such as
-// "a node ID". A name in brackets marks an optional argument.
-func wants(names ...string) cobra.PositionalArgs {
-	isOptional := func(name string) bool { return strings.HasPrefix(name, "[") }
-	needed := len(slices.DeleteFunc(slices.Clone(names), isOptional))
-
-	return func(cmd *cobra.Command, args []string) error {
-		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
-		switch {
-		case len(args) < needed:
-			// The error assumes that the last arguments are missing. If several are needed, an earlier one may be
-			// missing instead, so show them all.
-			if needed > 1 {
-				hint = "usage: " + cmd.UseLine() + "\n" + hint
-			}
-			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
-		case len(args) > len(names):
-			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithHint(hint)
-		}
-		return nil
-	}
-}
-
-// flagError rewrites an error of the flag parser for users.
-func (c *cli) flagError(cmd *cobra.Command, err error) error {
-	// The root command parses the flags only if no subcommand matched. If it also got an argument, that argument is a
-	// mistyped command, as in gossip lst-nodes --metrics. Report the mistyped command instead of the flag.
-	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
-		return unknownCommand(cmd, cmd.Flags().Arg(0))
-	}
-
-	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		flag := invalid.GetFlag()
-		reason := flags.ExplainError(flag, errors.Unwrap(invalid))
-		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), flag.Name, reason).
-			WithHint(helpHint(cmd, flag.Name))
-	}
-	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		return c.unknownFlagError(cmd, unknown)
-	}
-	return problem.Usagef("%v", err).WithHint(cmd.CommandPath() + " --help")
-}
-
-// freeTextArgument matches the usage line of a command whose arguments may begin with a dash.
-var freeTextArgument = lazyre.New(`\b(TEXT|MESSAGE|KEY|TOPIC|ARGUMENT)\b`)
-
-// unknownFlagError returns the error for a flag that a command does not have.
-func (c *cli) unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
-	const dashHint = `put -- before an argument that begins with "-"`
-	hint := helpHint(cmd, flagNames(cmd.LocalFlags())...)
-	shorthands := unknown.GetSpecifiedShortnames() // the characters after a single dash; empty for a long flag
-
-	isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
-	if isNegativeNumber && takesArguments(cmd) {
-		what := "a node ID: node IDs are positive"
-		if takesTopology(cmd) {
-			what = "a parameter: topology parameters cannot be negative"
-		}
-		return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
-	}
-
-	if freeTextArgument().MatchString(cmd.Use) {
-		hint += "\n" + dashHint
-	}
-
-	if shorthands == "" {
-		hint = cmp.Or(c.suggestForFlag(cmd, unknown.GetSpecifiedName()), hint)
-	} else if len(shorthands) > 1 && cmd.Flag(shorthands) != nil {
-		hint = "did you mean --" + shorthands + "?"
-	}
-	return problem.Usagef("%v", unknown).WithHint(hint)
-}
-
-// takesArguments reports whether a command accepts arguments. It tries the command's check with one and with two dummy
-// arguments, since no command requires more than two.
-func takesArguments(cmd *cobra.Command) bool {
-	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
-}
-
-// typedKinds returns the kinds of topology that a command line names.
-func typedKinds(args []string) (kinds []topology.Kind) {
-	for _, arg := range args {
-		if kind, err := topology.Lookup(arg); err == nil {
-			kinds = append(kinds, kind)
-		}
-	}
-	return kinds
-}
-
-// suggestForFlag returns a hint that says what the user may have meant by an unknown long flag, or "" if it has none.
-func (c *cli) suggestForFlag(cmd *cobra.Command, name string) string {
-	value := typedValue(c.args, name)
-	if protocols := catalog.ProtocolsWith(name); protocols != nil && cmd.Flag("param") != nil {
-		return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
-			name, protocols[0], name, value)
-	}
-	if observer, _ := catalog.ObserverWithParam(name); observer != "" && isObservable(cmd) {
-		return fmt.Sprintf("%s is a parameter of observer %s: use --param %s=%s", name, observer, name, value)
-	}
-	if name == "topology" && takesTopology(cmd) {
-		return "the topology is an argument, not a flag: write " + value + " without --topology"
-	}
-
-	if cmd.HasParent() { // look for a flag of a nested command, such as judge test
-		for _, sub := range cmd.Commands() {
-			if sub.Flag(name) != nil {
-				return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), fullHelpCommand(sub))
-			}
-		}
-	}
-
-	isMeant := func(p topology.Param) bool { return p.Positional() && p.Name == name }
-	for _, kind := range append(typedKinds(c.args), topology.Kinds()...) {
-		if takesTopology(cmd) && slices.ContainsFunc(kind.Params, isMeant) {
-			return fmt.Sprintf("it is an argument of the topology: write %s %s %s", cmd.CommandPath(), kind.Name, value)
-		}
-	}
-
-	if similar := similarFlags(cmd, name); len(similar) > 0 {
-		return "did you mean --" + strings.Join(similar, " or --") + "?"
-	}
-	return ""
-}
-
-// typedValue returns the value that follows a long flag on the command line, or else the placeholder VALUE.
-func typedValue(args []string, flagName string) string {
-	// With = after each argument, both "--flag value" and "--flag=value" become "--flag=value=".
-	line := strings.Join(args, "=") + "="
-	_, afterFlag, _ := strings.Cut(line, "--"+flagName+"=")
-	value, _, _ := strings.Cut(afterFlag, "=")
-	if value == "" || value[0] == '-' { // nothing follows the flag, or another flag does
-		return "VALUE"
-	}
-	return value
-}
-
-// similarFlags returns the visible flags of a command whose spelling is closest to name. If no flag is close, it
-// returns the flags that begin with the same letters.
-func similarFlags(cmd *cobra.Command, name string) []string {
-	const prefixLength = 3 // enough to suggest --upload for --uplink
-	visible := slices.DeleteFunc(flagNames(cmd.Flags()), func(flag string) bool { return cmd.Flag(flag).Hidden })
-	nearest := text.Closest(name, visible)
-	if len(nearest) > 0 || len(name) <= prefixLength {
-		return nearest
-	}
-
-	prefix := name[:prefixLength]
-	return slices.DeleteFunc(visible, func(flag string) bool { return !strings.HasPrefix(flag, prefix) })
-}
-
-// unknownCommand returns the error for an unknown command. It suggests commands and help topics with a similar
-// spelling, and commands that have the word in their SuggestFor.
-func unknownCommand(root *cobra.Command, word string) error {
-	near := root.SuggestionsFor(word)
-	for _, cmd := range root.Commands() { // cobra does not suggest topics
-		if cmd.IsAdditionalHelpTopicCommand() && len(text.Nearest(word, []string{cmd.Name()})) > 0 {
-			near = append(near, "help "+cmd.Name())
-		}
-	}
-
-	hint := "gossip --help lists the commands"
-	if word != "" && len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
-	}
-	return problem.Usagef("unknown command %q", word).WithHint(hint)
 }

@@ -75,7 +75,7 @@ func TestDiagnosisIsPrinted(t *testing.T) {
 	t.Parallel()
 	d := errorReport{Error: "no\x1b", Hint: "first\nsecond", Code: 1}
 	var text, json bytes.Buffer
-	d.printText(&text)
+	d.printText(&text, 0)
 	d.printJSON(&json)
 	assert.Equal(t, "error: no\\x1b\nhint: first\nhint: second\n", text.String())
 	assert.Equal(t, `{"error":"no\u001b","hint":"first\nsecond","code":1}`+"\n", json.String())
@@ -84,7 +84,7 @@ func TestDiagnosisIsPrinted(t *testing.T) {
 func TestErrorOfSeveralLines(t *testing.T) {
 	t.Parallel()
 	var text bytes.Buffer
-	diagnose(errors.Join(errors.New("a"), errors.New("b\nhint: c"))).printText(&text)
+	diagnose(errors.Join(errors.New("a"), errors.New("b\nhint: c"))).printText(&text, 0)
 	assert.Equal(t, "error: a\n  b\n  hint: c\n", text.String())
 }
 

@@ -63,14 +63,8 @@ The timestamp is the time at which the origin accepted the message, in the local
   gossip get-messages 4 unread --topic blocks
   gossip get-messages 4 -o json | jq -r '.messages[].text'`,
 		Args: wants("a node ID", "[unread, read or all]"),
-		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if opts.node, err = c.parseNode(args[0]); err != nil {
-				return err
-			}
-			if len(args) > 1 {
-				opts.which = args[1]
-			}
-			if err := opts.validate(); err != nil {
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := opts.parse(c, args); err != nil {
 				return err
 			}
 			return runGetMessages(cmd.Context(), c, opts)
@@ -86,11 +80,22 @@ The timestamp is the time at which the origin accepted the message, in the local
 		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
 	c.addTopicFlag(cmd, &opts.topic, "show only the messages of this `topic`")
 	markExclusive(cmd, "path", "all-paths")
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		return opts.parse(c, args)
+	}
 	return cmd
 }
 
-// validate checks the arguments and flags.
-func (o getMessagesOptions) validate() error {
+// parse reads the arguments, and checks the flags.
+func (o *getMessagesOptions) parse(c *cli, args []string) (err error) {
+	if o.node, err = c.parseNode(args[0]); err != nil {
+		return err
+	}
+	if len(args) > 1 {
+		o.which = args[1]
+	}
+
 	switch {
 	case o.which != wire.All && o.which != wire.Unread && o.which != wire.Read:
 		return problem.Usagef("invalid filter %q: it must be unread, read or all", o.which).

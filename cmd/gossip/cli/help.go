@@ -3,6 +3,10 @@ package cli
 import (
 	"strings"
 
+	"gossip/cmd/gossip/internal/suggest"
+	"gossip/internal/model/fault"
+	"gossip/internal/plugin/catalog"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -105,25 +109,59 @@ func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
 
 // newHelpCommand replaces cobra's own help, which does not fail on an unknown topic.
 func newHelpCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	help := &cobra.Command{
 		Use:   "help [command or topic]",
 		Short: "Show the help of a command or a topic",
 		Long: `
-Show everything about a command or a topic, or list them all. COMMAND --help is the short form.
-With -o json, the help of a command is an
-object with its usage, description, examples and flags, and the topics exit-codes and simulate-metrics are arrays.
+Show everything about a command, a topic, a protocol, a membership, a preset or a topology. Without a name, list
+all commands and topics. gossip COMMAND --help is the short form.
+
+With -o json, the help of a command is an object with its usage, description, examples and flags. The topics
+exit-codes and simulate-metrics are arrays.
 
 ` + exitStatus(),
-		Example: "  gossip help start-network\n  gossip help simulate-metrics -o json",
+		Example: "  gossip help start-network\n  gossip help rumor\n  gossip help simulate-metrics -o json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			about, rest, err := cmd.Root().Find(args)
-			if err != nil || len(rest) > 0 {
-				return unknownCommand(cmd.Root(), strings.Join(args, " "))
-			}
-			return about.Help()
+			return showHelp(cmd.Root(), args)
 		},
 		ValidArgsFunction: completeByPosition(completeHelp),
 	}
+
+	c.checkByRunning(help)
+	return help
+}
+
+// showHelp prints the help of a command or a topic, or else describes what has the name in args.
+func showHelp(root *cobra.Command, args []string) error {
+	if about, rest, err := root.Find(args); err == nil && len(rest) == 0 {
+		return about.Help()
+	}
+
+	name := strings.Join(args, " ")
+	if textbook, ok := catalog.ExpandTextbookNames(name, func(string) bool { return false }); ok {
+		name = textbook.Protocol
+	}
+
+	describers := map[string]string{
+		suggest.Protocol:   "describe-protocol",
+		suggest.Membership: "describe-membership",
+		suggest.Preset:     "presets",
+		suggest.Topology:   "topologies",
+	}
+	describer := describers[suggest.KindOf(name)]
+	if _, err := fault.LookupKind(name); err == nil {
+		about, _, _ := root.Find([]string{"faults"})
+		return about.Help()
+	}
+	if describer == "" {
+		return unknownCommand(root, name)
+	}
+
+	about, _, _ := root.Find([]string{describer})
+	if !about.Runnable() {
+		return about.Help()
+	}
+	return about.RunE(about, []string{name})
 }
 
 func completeHelp(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {

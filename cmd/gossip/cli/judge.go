@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"os"
 	"slices"
 	"strconv"
@@ -59,6 +60,12 @@ gossip judge test takes the command lines of Maelstrom; see gossip help judge te
 
 	o.addFlags(cmd, c)
 	cmd.AddCommand(newJudgeTestCommand(c))
+
+	c.checks[cmd] = func(ctx context.Context, args []string) error {
+		dash := cmd.ArgsLenAtDash()
+		o.Program = args[dash:]
+		return o.complete(ctx, c, args[:dash])
+	}
 	return cmd
 }
 

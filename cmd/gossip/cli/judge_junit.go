@@ -100,7 +100,7 @@ func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
 
 	isInvalidRun := errors.Is(runErr, problem.Missed) // the report of such a run already explains the error
 	if runErr != nil && !isInvalidRun {
-		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr))
+		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr), text.NoWrap)
 	}
 	message.Text = strings.Map(toXMLCharacter, report.String())
 	return message, nil

@@ -63,6 +63,7 @@ command warns if the node may lack tags, as gossip get does for keys.
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
 	c.addTagFilterFlag(cmd, &tags)
+	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 

@@ -42,5 +42,6 @@ is expanded only once; where it appears again, it is marked with an ellipsis (â€
 	}
 
 	cmd.Flags().Var(flags.Int(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
+	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }

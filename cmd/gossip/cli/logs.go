@@ -55,6 +55,7 @@ trace, has its content in the field "text":
 	cmd.Flags().BoolVarP(&opts.follow, "follow", "f", false, "keep printing new log lines as they are written")
 	cmd.Flags().VarP(flags.Int(&opts.maxLines, 0, 0, 1<<30), "lines", "n",
 		"show only the last `N` lines; 0 shows all lines")
+	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 

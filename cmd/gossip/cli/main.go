@@ -36,7 +36,7 @@ func (p Program) Main() {
 	replaced, err := p.addToCatalog()
 	if err != nil {
 		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
-		text.WriteError(os.Stderr, err.Error(), hint)
+		text.WriteError(os.Stderr, err.Error(), hint, text.NoWrap)
 		os.Exit(exitFailed)
 	}
 	if len(replaced) > 0 && !asksForJSON(os.Args[1:]) {
@@ -58,14 +58,10 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	}
 
 	c := newCLI(s)
-	c.args = args
 	c.slicePool = slice.NewPool()
 	defer c.slicePool.Close()
 
-	root := newRootCommand(c, commandGroups(args))
-	prepareCompletion(root, args)
-	root.SetArgs(rewriteForParser(root, args))
-	cmd, err := root.ExecuteContextC(ctx)
+	cmd, err := c.prepare(args).ExecuteContextC(ctx)
 	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line
 	}
@@ -85,13 +81,6 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	return c.reportError(ctx, cmd, err)
 }
 
-// rewriteForParser rewrites the convenient forms of a command line that the flag parser does not accept.
-func rewriteForParser(root *cobra.Command, args []string) []string {
-	args = allowNegative(root, args)
-	args = joinPlotFile(root, args)
-	return joinSearchRuns(args)
-}
-
 // reportError prints the error with which a command has ended, and returns the exit code.
 func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) int {
 	report := diagnose(err)
@@ -100,6 +89,8 @@ func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) in
 	if isInterrupted {
 		report.Code = exitInterrupted
 	}
+
+	report.Hint = c.addSuggestion(ctx, err, report)
 	if report.Code == exitUsage && report.Hint == "" {
 		report.Hint = helpHint(cmd)
 	}
@@ -107,7 +98,7 @@ func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) in
 	if c.wantsJSON() || (!c.parsed && asksForJSON(c.args)) {
 		report.printJSON(c.err)
 	} else {
-		report.printText(c.err)
+		report.printText(c.err, c.errWidth)
 	}
 	return report.Code
 }

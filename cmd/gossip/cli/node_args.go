@@ -138,3 +138,21 @@ func (c *cli) noteHubs(rec record.Network) {
 		c.noteEach(fault.NoHubsNote)
 	}
 }
+
+// checkNodes returns the check for a command whose first count arguments are one node each; see cli.checks.
+func (c *cli) checkNodes(count int) func(context.Context, []string) error {
+	return func(_ context.Context, args []string) error {
+		for _, arg := range args[:min(count, len(args))] {
+			if _, err := c.parseNode(arg); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+// checkNodeLists is the check for a command with the arguments NODE...; see cli.checks.
+func (c *cli) checkNodeLists(_ context.Context, args []string) error {
+	_, err := c.parseNodes(args)
+	return err
+}

@@ -95,7 +95,7 @@ func (c *cli) printNote(n note.Note) {
 	if c.quiet && isOptional {
 		return
 	}
-	c.inform("%s", n.Line())
+	c.inform("%s", text.WrapMessage(c.nameNetwork(n.Line()), c.errWidth))
 }
 
 // printNotes prints each note of a list.

@@ -79,6 +79,11 @@ The flags --plot and --trace of other commands do the same.
 	cmd.Flags().Var(flags.Text(&opts.message, "", "a message ID or text"), "message",
 		"plot how this `message` spread, given by its ID or its text")
 	opts.header.addFlags(cmd.Flags())
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		_, err := opts.parse(c, args)
+		return err
+	}
 	return cmd
 }
 

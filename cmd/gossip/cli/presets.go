@@ -25,7 +25,7 @@ type presetResult struct {
 type presetList []presetResult
 
 func newPresetsCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:        "presets [NAME]",
 		Short:      "List the presets of real systems, or print one",
 		SuggestFor: []string{"preset", "list-presets", "describe-preset"},
@@ -63,6 +63,8 @@ topology, the command adapts the topology and prints a note. A preset never sets
 		},
 		ValidArgsFunction: completeByPosition(completePresets),
 	}
+	c.checkByRunning(cmd)
+	return cmd
 }
 
 func newPresetResult(p scenario.Preset) presetResult {

@@ -83,6 +83,7 @@ locate. If a node has missed the removal and still lists these tokens, run the c
 	}
 
 	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "link the peers of each removed node to each other")
+	c.checks[cmd] = c.checkNodeLists
 	return cmd
 }
 

@@ -30,7 +30,7 @@ func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
 }
 
 func newRestartNodeCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:        "restart-node NODE...",
 		Short:      "Restart nodes in new processes, one after the other",
 		SuggestFor: []string{"kill"},
@@ -54,6 +54,9 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 		},
 		ValidArgsFunction: c.completeNodes,
 	}
+
+	c.checks[cmd] = c.checkNodeLists
+	return cmd
 }
 
 func runRestartNode(ctx context.Context, c *cli, args []string) error {

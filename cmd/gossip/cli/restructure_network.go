@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/note"
@@ -57,5 +59,10 @@ place that has its name, and the other nodes get the remaining places and names 
 
 	given.addTo(cmd, settings.Restructure)
 	c.addListFlags(cmd)
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		_, err := given.spec(args)
+		return err
+	}
 	return cmd
 }

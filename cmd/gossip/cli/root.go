@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"slices"
+
 	"github.com/spf13/cobra"
 )
 
@@ -32,8 +34,8 @@ func allCommands() []commandGroup {
 			{"plot", newPlotCommand},
 			{"ui", newUICommand},
 			{"fault", newFaultCommand},
-			{"simulate", newSimulateCommand},
-			{"judge", newJudgeCommand},
+			{"simulate", withoutNetwork(newSimulateCommand)},
+			{"judge", withoutNetwork(newJudgeCommand)},
 		}},
 		{"look", "Inspect a Network:", []command{
 			{"watch", newWatchCommand},
@@ -69,25 +71,25 @@ func allCommands() []commandGroup {
 			{"set-input", newSetInputCommand},
 		}},
 		{"measure", "Study and Measure:", []command{
-			{"describe-topology", newDescribeTopologyCommand},
-			{"describe-protocol", newDescribeProtocolCommand},
-			{"describe-membership", newDescribeMembershipCommand},
-			{"presets", newPresetsCommand},
-			{"diagnose", newDiagnoseCommand},
-			{"advise", newAdviseCommand},
-			{"run", newRunCommand},
+			{"describe-topology", withoutNetwork(newDescribeTopologyCommand)},
+			{"describe-protocol", withoutNetwork(newDescribeProtocolCommand)},
+			{"describe-membership", withoutNetwork(newDescribeMembershipCommand)},
+			{"presets", withoutNetwork(newPresetsCommand)},
+			{"diagnose", withoutNetwork(newDiagnoseCommand)},
+			{"advise", withoutNetwork(newAdviseCommand)},
+			{"run", withoutNetwork(newRunCommand)},
 			{"replay", newReplayCommand},
-			{"reproduce", newReproduceCommand},
-			{"compare", newCompareCommand},
+			{"reproduce", withoutNetwork(newReproduceCommand)},
+			{"compare", withoutNetwork(newCompareCommand)},
 			{"bench", newBenchCommand},
 		}},
 		{"program", "Other Commands:", []command{
 			{"node", newNodeCommand},
-			{"create-keys", newCreateKeysCommand},
+			{"create-keys", withoutNetwork(newCreateKeysCommand)},
 			{"slice", newSliceCommand},
-			{"maelstrom", newMaelstromCommand},
-			{"version", newVersionCommand},
-			{"completion", newCompletionCommand},
+			{"maelstrom", withoutNetwork(newMaelstromCommand)},
+			{"version", withoutNetwork(newVersionCommand)},
+			{"completion", withoutNetwork(newCompletionCommand)},
 			{"gen-man", newManCommand},
 			{"line-protocol", newLineProtocolTopic},
 			{"topologies", newTopologiesTopic},
@@ -99,6 +101,15 @@ func allCommands() []commandGroup {
 			{"glossary", newGlossaryTopic},
 			{"exit-codes", newExitCodesTopic},
 		}},
+	}
+}
+
+// withoutNetwork marks a command that does not act on a named network, so that -N and --state-dir have no effect.
+func withoutNetwork(construct func(*cli) *cobra.Command) func(*cli) *cobra.Command {
+	return func(c *cli) *cobra.Command {
+		cmd := construct(c)
+		annotate(cmd, noNetworkAnnotation, "true")
+		return cmd
 	}
 }
 
@@ -115,9 +126,10 @@ func commandGroups(args []string) []commandGroup {
 		return groups
 	}
 
+	aliases := commandAliases()
 	for _, group := range groups {
 		for _, row := range group.commands {
-			if row.name == args[0] {
+			if row.name == args[0] || slices.Contains(aliases[row.name], args[0]) {
 				group.commands = []command{row}
 				return []commandGroup{group}
 			}
@@ -138,12 +150,11 @@ of nodes.`,
   gossip send-message 1 Hello
   gossip ui
   gossip stop-network`,
-		Args:                       cobra.ArbitraryArgs,
-		SilenceErrors:              true,
-		SilenceUsage:               true,
-		SuggestionsMinimumDistance: 2,
-		CompletionOptions:          cobra.CompletionOptions{DisableDefaultCmd: true},
-		PersistentPreRunE:          c.begin,
+		Args:              cobra.ArbitraryArgs,
+		SilenceErrors:     true,
+		SilenceUsage:      true,
+		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
+		PersistentPreRunE: c.begin,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return unknownCommand(cmd, args[0])
@@ -154,7 +165,7 @@ of nodes.`,
 
 	root.SetOut(c.out)
 	root.SetErr(c.err)
-	root.SetFlagErrorFunc(c.flagError)
+	root.SetFlagErrorFunc(flagError)
 	setHelp(c, root)
 	root.SetHelpCommandGroupID(groups[len(groups)-1].id)
 
@@ -183,6 +194,7 @@ func addGroup(c *cli, root *cobra.Command, group commandGroup) {
 	root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
 	for _, row := range group.commands {
 		cmd := row.construct(c)
+		cmd.Aliases = commandAliases()[row.name]
 		cmd.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 		if cmd.Runnable() { // help topics are listed separately
 			cmd.GroupID = group.id
@@ -191,4 +203,21 @@ func addGroup(c *cli, root *cobra.Command, group commandGroup) {
 		cmd.DisableFlagsInUseLine = true
 		root.AddCommand(cmd)
 	}
+}
+
+// prepare returns the command tree, ready to execute a command line.
+func (c *cli) prepare(args []string) *cobra.Command {
+	root := newRootCommand(c, commandGroups(args))
+	prepareCompletion(root, args)
+
+	c.args = rewriteForParser(root, args)
+	root.SetArgs(allowNegative(root, c.args))
+	return root
+}
+
+// rewriteForParser rewrites the convenient forms of a command line that the flag parser does not accept.
+func rewriteForParser(root *cobra.Command, args []string) []string {
+	args = expandFlagAliases(root, args)
+	args = joinPlotFile(root, args)
+	return joinSearchRuns(args)
 }

@@ -68,6 +68,7 @@ among the members that it knows (see list-members), and warns if it may lack tag
 		"`order` in which members are chosen: uniform, head or tail")
 	c.addTagFilterFlag(cmd, (*tag.Filter)(&query.Tags))
 	registerCompletions(cmd, map[string]completer{"by": completeWords(sample.Orders()...)})
+	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 

@@ -73,6 +73,7 @@ func runScripts(t *testing.T, dir string) {
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":   scriptExits,
+			"pastes":  scriptPastes,
 			"json":    scriptJSON,
 			"until":   scriptUntil,
 			"await":   scriptAwait,

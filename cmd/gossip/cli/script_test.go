@@ -43,6 +43,25 @@ func scriptExits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
+// scriptPastes runs a command that fails, and then the first command of its hint, in a shell. The last argument is the
+// command that the hint must have, with " for its quotes: pastes gossip kill 4 'gossip fault "crash 4"'.
+func scriptPastes(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) < 3 {
+		ts.Fatalf("usage: pastes command argument... HINT")
+	}
+	last := len(args) - 1
+	if ts.Exec(args[0], args[1:last]...) == nil {
+		ts.Fatalf("%v needs no hint", args[:last])
+	}
+
+	_, hint, _ := strings.Cut(ts.ReadFile("stderr"), "\nhint: gossip ")
+	hint, _, _ = strings.Cut("gossip "+hint, "\n")
+	if want := strings.ReplaceAll(args[last], `"`, "'"); hint != want {
+		ts.Fatalf("the hint is %s, not %s", hint, want)
+	}
+	ts.Check(ts.Exec("sh", "-c", hint))
+}
+
 // scriptJSON checks values in the JSON of the last command: json stdout nodes.0.state running. In a path, *
 // means all elements of a list, and len its length.
 func scriptJSON(ts *testscript.TestScript, neg bool, args []string) {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
@@ -72,7 +72,7 @@ func newSendMessageCommand(c *cli) *cobra.Command {
   gossip send-message 1 "block 7" --topic blocks --wait
   gossip send-message 1 alarm --urgent
   seq 100000 | gossip send-message 1 - --wait`,
-		Args: checkSendArguments,
+		Args: wants("a node ID", "a message text"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			node, err := c.parseNode(args[0])
 			if err != nil {
@@ -112,20 +112,11 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 		"with --wait, the `fraction` of live nodes that the message must reach, such as 99% or 0.99")
 	fs.DurationVar(&wait.Timeout, "timeout", 10*time.Second, "with --wait, the maximum time to wait")
 	registerCompletions(cmd, map[string]completer{"coverage": completeWords("100%", "99%", "90%", "50%")})
-	return cmd
-}
 
-// checkSendArguments requires a node and a text. If the text has several words, the error suggests quotes.
-func checkSendArguments(cmd *cobra.Command, args []string) error {
-	err := wants("a node ID", "a message text")(cmd, args)
-	if len(args) <= 2 {
-		return err
+	c.checks[cmd] = func(ctx context.Context, args []string) error {
+		return cmp.Or(c.checkNodes(1)(ctx, args), checkWait(fs, waits, wait.Timeout))
 	}
-
-	node := text.ShellWord(args[0])
-	quotedText := text.ShellArgument(strings.Join(args[1:], " "))
-	hint := "quote the text: gossip send-message " + text.Printable(node+" "+quotedText)
-	return problem.WithHint(err, hint+"\n"+problem.HintOf(err))
+	return cmd
 }
 
 func runSendMessage(ctx context.Context, c *cli, node int, text string, opts observe.PublishOptions) error {

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/term"
 
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 )
 
@@ -20,18 +21,25 @@ type streams struct {
 	err         io.Writer     // standard error, for errors, notes and progress
 	outTerminal bool          // standard output is a terminal
 	errTerminal bool          // standard error is a terminal
+	errWidth    int           // the columns of that terminal, or text.NoWrap
 
 	getenv  func(string) string
 	process *nodecmd.Process // nil if the streams are not those of the process
 }
 
 func processStreams(process *nodecmd.Process) streams {
+	errWidth, _, err := term.GetSize(int(os.Stderr.Fd()))
+	if err != nil {
+		errWidth = text.NoWrap
+	}
+
 	return streams{
 		in:          os.Stdin,
 		out:         bufio.NewWriter(process.Stdout),
 		err:         process.Stderr,
 		outTerminal: term.IsTerminal(int(os.Stdout.Fd())),
 		errTerminal: term.IsTerminal(int(os.Stderr.Fd())),
+		errWidth:    errWidth,
 		getenv:      os.Getenv,
 		process:     process,
 	}

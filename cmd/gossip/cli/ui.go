@@ -71,7 +71,7 @@ func newUICommand(c *cli) *cobra.Command {
 				return wants()(cmd, args)
 			}
 			if err := cmd.Flags().Set("lesson", args[0]); err != nil {
-				return c.flagError(cmd, err)
+				return flagError(cmd, err)
 			}
 			return nil
 		},

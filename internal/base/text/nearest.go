@@ -6,11 +6,25 @@ import (
 	"strings"
 )
 
-// maxTypos is the largest edit distance at which a word is still taken for a mistyped name.
-const maxTypos = 2
+// IsTypo reports whether a word is a name with one wrong, missing or extra letter, or with two neighbors swapped. A long
+// word may have two such mistakes. Short words that differ more, such as churn and chart, are different words.
+func IsTypo(word, name string) bool {
+	const shortest, long = 3, 7
+	word = strings.ToLower(word)
+	name = strings.ToLower(name)
+
+	for i := 1; i < len(word) && len(word) == len(name); i++ {
+		if word[:i-1]+word[i:i+1]+word[i-1:i]+word[i+1:] == name {
+			return true
+		}
+	}
+
+	edits := EditDistance(word, name)
+	return (edits <= 1 && len(word) >= shortest) || (edits == 2 && len(word) >= long)
+}
 
 // Nearest returns the names that a mistyped word may stand for, in the order in which they are given. A name
-// matches if it differs from the word by a few typos, if it begins with the word, or if the word is the part
+// matches if it differs from the word by a typo, if it begins with the word, or if the word is the part
 // after its first hyphen, as "nodes" is in "num-nodes". Case is ignored.
 func Nearest(word string, names []string) []string {
 	var near []string
@@ -18,7 +32,7 @@ func Nearest(word string, names []string) []string {
 	for _, name := range names {
 		lower := strings.ToLower(name)
 		_, ending, _ := strings.Cut(lower, "-")
-		if word == ending || strings.HasPrefix(lower, word) || EditDistance(word, lower) <= maxTypos {
+		if word == ending || strings.HasPrefix(lower, word) || IsTypo(word, lower) {
 			near = append(near, name)
 		}
 	}
@@ -28,14 +42,16 @@ func Nearest(word string, names []string) []string {
 // maxSuggestions is the largest number of names that a hint suggests.
 const maxSuggestions = 4
 
-// Closest returns the few names of Nearest that need the fewest edits, in the order in which they are given. It leaves
-// out a name that has nothing in common with the word, as any two short words are only a few edits apart.
+// Closest returns the few names of Nearest that need the fewest edits, in the order in which they are given. An empty
+// word has none.
 func Closest(word string, names []string) []string {
+	if word == "" {
+		return nil
+	}
+
 	word = strings.ToLower(word)
 	edits := func(name string) int { return EditDistance(word, strings.ToLower(name)) }
-	near := slices.DeleteFunc(Nearest(word, names), func(name string) bool {
-		return edits(name) >= max(len(word), len(name))
-	})
+	near := Nearest(word, names)
 	if len(near) <= maxSuggestions {
 		return near
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"regexp"
 	"strconv"
 	"strings"
@@ -167,17 +166,4 @@ func OrEmpty[T any](list []T) []T {
 		return []T{}
 	}
 	return list
-}
-
-// WriteError writes an error and its hint, which may be empty. It indents all lines of the error but the first, so that
-// quoted text, such as the end of a log, does not look like a message of this program.
-func WriteError(w io.Writer, text, hint string) {
-	label := "error: "
-	for line := range strings.Lines(text) {
-		fmt.Fprintf(w, "%s%s\n", label, Printable(strings.TrimRight(line, "\n")))
-		label = "  "
-	}
-	for line := range strings.Lines(hint) {
-		fmt.Fprintf(w, "hint: %s\n", Printable(strings.TrimRight(line, "\n")))
-	}
 }

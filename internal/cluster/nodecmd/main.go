@@ -41,7 +41,7 @@ func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if kind == problem.Invalid {
 		hint = cmp.Or(hint, handover.NodeProgram+" --help")
 	}
-	text.WriteError(stderr, err.Error(), hint)
+	text.WriteError(stderr, err.Error(), hint, text.NoWrap)
 	return kind.ExitCode()
 }
 

@@ -90,7 +90,7 @@ func (f *Failure) writeCommand(p text.Page) {
 func (f *Failure) writeReport(out io.Writer) error {
 	p := text.Page{Writer: out}
 	if f.Err != nil {
-		text.WriteError(out, f.Error, problem.HintOf(f.Err))
+		text.WriteError(out, f.Error, problem.HintOf(f.Err), text.NoWrap)
 	} else if err := f.Result.WriteText(p); err != nil {
 		return err
 	}

@@ -192,10 +192,16 @@ func adviceForUnknownParam(s gossip.Selection, name string, declared []string) s
 	}
 
 	advice := "its parameters are " + strings.Join(declared, ", ")
-	if len(advice) > 2*text.Width {
+	others := ProtocolsWith(name)
+	switch {
+	case len(advice) <= 2*text.Width:
+	case others != nil: // the name is not a typo
+		advice = whereParamsAreListed(s)
+	default:
 		advice = text.Suggest(name, spellingsOf(s, declared), whereParamsAreListed(s))
 	}
-	if others := ProtocolsWith(name); others != nil {
+
+	if others != nil {
 		advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
 	}
 	if question := adviceForObservers(name); question != "" {

@@ -1,0 +1,168 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/cmd/gossip/internal/suggest"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+)
+
+// This file adds the command that the user has probably meant to the hint of an error.
+
+// suggestionTimeout limits the delay of an error if checking a command line is slow, as it is with a huge graph file.
+const suggestionTimeout = 10 * time.Second
+
+// addSuggestion returns the hint of an error, with corrected command lines if there are any.
+func (c *cli) addSuggestion(ctx context.Context, err error, report errorReport) string {
+	ctx, cancel := context.WithTimeout(ctx, suggestionTimeout)
+	defer cancel()
+
+	var found suggest.Suggestion
+	switch {
+	case !canRepeat(c.args):
+	case report.Code == exitUsage:
+		found = c.program(ctx).For(c.args, err)
+	case report.Code == exitNotRunning && !c.hasOpened.Load():
+		return c.addRunningNetworks(ctx, report.Hint)
+	case report.Code == exitBusy && strings.Contains(report.Hint, "--ports-origin 0"):
+		found = c.suggestOtherStart(ctx)
+	}
+	return found.AddTo(report.Hint)
+}
+
+// canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
+// and a hint shows control characters escaped.
+func canRepeat(args []string) bool {
+	const maxLength = 2000
+	line := strings.Join(args, " ")
+
+	isPipe := func(arg string) bool {
+		path := arg[strings.Index(arg, "=")+1:]
+		info, err := os.Stat(path)
+		return err == nil && !info.Mode().IsRegular() && !info.IsDir()
+	}
+	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isPipe)
+}
+
+// program describes the commands to package suggest.
+func (c *cli) program(ctx context.Context) suggest.Program {
+	root := newRootCommand(c.silentCopy(), allCommands())
+	root.InitDefaultHelpCmd()
+
+	// Suggestions use the completions of flags. A canceled context keeps those from asking any node.
+	canceled, cancel := context.WithCancel(ctx)
+	cancel()
+	for _, cmd := range commandTree(root) {
+		cmd.SetContext(canceled)
+	}
+
+	return suggest.Program{
+		Parse:         func(words []string) cmdline.Line { return cmdline.Parse(root, rewriteForParser(root, words)) },
+		Check:         func(words []string) error { return c.silentCopy().checkCommandLine(ctx, words) },
+		TakesTopology: takesTopology,
+	}
+}
+
+// silentCopy returns a cli with the same environment, which has no flags yet, reads nothing and prints nothing.
+func (c *cli) silentCopy() *cli {
+	return newCLI(streams{out: bufio.NewWriter(io.Discard), err: io.Discard, getenv: c.getenv})
+}
+
+// checkCommandLine returns the error with which a command line would be refused. It runs the command's check instead
+// of the command; see cli.checks.
+func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+
+	root := c.prepare(args)
+	root.InitDefaultHelpCmd()
+	for _, cmd := range commandTree(root)[1:] {
+		if !cmd.Runnable() {
+			cmd.Args = wants()
+		}
+		cmd.RunE = func(cmd *cobra.Command, args []string) error {
+			if check := c.checks[cmd]; check != nil {
+				return check(ctx, args)
+			}
+			return nil
+		}
+	}
+	return root.ExecuteContext(ctx)
+}
+
+// addRunningNetworks puts the command line for each running network before the hint about one that does not run. If
+// the user has named a network, only those with almost that name are meant.
+func (c *cli) addRunningNetworks(ctx context.Context, hint string) string {
+	const maxNetworks = 3
+	line := c.program(ctx).Parse(c.args)
+
+	var names, commands []string
+	for _, n := range c.networks(ctx) {
+		isMeant := n.Network != c.network && (!line.Has("network") || text.IsTypo(c.network, n.Network))
+		if n.Alive > 0 && isMeant && len(names) < maxNetworks {
+			names = append(names, n.Network)
+			commands = append(commands, line.WithFlag("network", n.Network).String())
+		}
+	}
+
+	if len(names) == 0 || line.Has("resume") || line.Has("forget") {
+		return hint
+	}
+	return fmt.Sprintf("for the running network %s:\n%s\nfor %s:\n%s",
+		text.Or(names), strings.Join(commands, "\n"), c.network, hint)
+}
+
+// suggestOtherStart repeats a start-network that has failed because its name or its ports are taken.
+func (c *cli) suggestOtherStart(ctx context.Context) (found suggest.Suggestion) {
+	line := c.program(ctx).Parse(c.args)
+	if line.Cmd.Name() != "start-network" {
+		return found
+	}
+	line = line.WithFlag("ports-origin", "0")
+
+	isRunning := func(n cluster.Summary) bool { return n.Network == c.network && n.Alive > 0 }
+	if slices.ContainsFunc(c.networks(ctx), isRunning) {
+		if line.Has("resume") { // another name would not resume this network
+			return found
+		}
+		line = line.WithFlag("network", c.unusedName(ctx))
+		found.Reason = "stop it with gossip stop-network -N " + c.network + ", or start a second network:"
+	}
+
+	found.Commands = []string{line.String()}
+	return found
+}
+
+// unusedName returns a name for another network.
+func (c *cli) unusedName(ctx context.Context) string {
+	networks := c.networks(ctx)
+	for number := 2; ; number++ {
+		name := fmt.Sprintf("net%d", number)
+		if !slices.ContainsFunc(networks, func(n cluster.Summary) bool { return n.Network == name }) {
+			return name
+		}
+	}
+}
+
+// networks lists the networks for a hint. It returns none if they cannot be listed.
+func (c *cli) networks(ctx context.Context) []cluster.Summary {
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return nil
+	}
+
+	networks, _ := stateDir.Networks(ctx)
+	return networks
+}

@@ -1,0 +1,70 @@
+package suggest
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/lazyre"
+	"gossip/internal/base/problem"
+	"gossip/topology"
+)
+
+// This file has the rules that follow the advice of an error.
+
+var (
+	hintToAdd     = lazyre.New(`(?m)^add (--[\w-]+(?: [a-z\d][\w.%=-]*)?)(?:[,;]|$)`)
+	hintToReplace = lazyre.New(`did you mean ([^?\n]+)\?`)
+	alternatives  = lazyre.New(`, | or `)
+	quotedWord    = lazyre.New(`"([^"]+)"`)
+)
+
+// followHint does what the error advises, if it says "add --FLAG" or "did you mean NAME?". So the package that owns a
+// name or a requirement needs to know nothing about command lines.
+func followHint(r refusal) (candidates []candidate) {
+	hint := problem.HintOf(r.err)
+	if advice := hintToAdd().FindStringSubmatch(hint); advice != nil {
+		added := cmdline.Parse(r.Cmd, strings.Fields(advice[1]))
+		return lines(r.Append(added.Items...))
+	}
+
+	quoted := quotedWord().FindAllStringSubmatch(hintToReplace().ReplaceAllString(r.err.Error(), ""), -1)
+	if quoted == nil {
+		return nil
+	}
+
+	wrong := quoted[len(quoted)-1][1] // an error quotes the whole value first, and then the wrong part
+	for _, i := range r.blamed() {
+		for _, name := range advisedNames(r.err.Error() + "\n" + hint) {
+			value := replacePart(r.Items[i].Value, wrong, name)
+			candidates = append(candidates, candidate{Line: r.WithValue(i, value)})
+		}
+	}
+	return candidates
+}
+
+// advisedNames returns the names in the question "did you mean A or B?", if a text has it.
+func advisedNames(text string) []string {
+	question := hintToReplace().FindStringSubmatch(text)
+	if question == nil {
+		return nil
+	}
+	return alternatives().Split(strings.ReplaceAll(question[1], `"`, ""), -1)
+}
+
+// fitTopology changes the number of nodes to the nearest ones that the topology allows.
+func fitTopology(r refusal) (candidates []candidate) {
+	unfit, ok := errors.AsType[*topology.ParamError](r.err)
+	if !ok || !r.Has("num-nodes") {
+		return nil
+	}
+	if _, err := strconv.Atoi(r.Items[r.Index("num-nodes")].Value); err != nil { // a list
+		return nil
+	}
+
+	for _, spec := range unfit.Works {
+		candidates = append(candidates, candidate{Line: r.WithFlag("num-nodes", strconv.Itoa(spec.N))})
+	}
+	return candidates
+}

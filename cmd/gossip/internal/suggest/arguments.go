@@ -1,0 +1,161 @@
+package suggest
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/lazyre"
+	"gossip/topology"
+)
+
+// This file has the rules for arguments that the command does not take.
+
+// separateProgram puts the missing -- before the program of judge.
+func separateProgram(r refusal) []candidate {
+	isProgram := func(item cmdline.Item) bool {
+		return item.IsArgument() && KindOf(item.Value) != Topology && !numbers().MatchString(item.Value)
+	}
+	first := slices.IndexFunc(r.Items, isProgram)
+	if r.Cmd.Name() != "judge" || len(r.Rest) > 0 || first < 0 {
+		return nil
+	}
+
+	line, program := cutArguments(r.Line, slices.Index(r.Arguments(), first))
+	line.Rest = append([]string{"--"}, program...)
+	return []candidate{{Line: line, reason: "put -- before the program and its arguments"}}
+}
+
+// joinToFlag corrects a value of several words, as in --fault crash 10%, --peers 1 2 or --latency 50 ms.
+func joinToFlag(r refusal) (candidates []candidate) {
+	for i, item := range r.Items {
+		if item.IsArgument() || !item.HasValue {
+			continue
+		}
+
+		line := r.Line
+		words := []string{strings.TrimSuffix(item.Value, ",")}
+		isBlamed := r.blames(item)
+		for i+1 < len(line.Items) && line.Items[i+1].IsArgument() && KindOf(line.Items[i+1].Value) != Topology {
+			isBlamed = isBlamed || r.blames(line.Items[i+1])
+			words = append(words, strings.TrimSuffix(line.Items[i+1].Value, ","))
+			line = line.Remove(i + 1)
+		}
+		if len(words) == 1 || !isBlamed {
+			continue
+		}
+
+		if separator, ok := separatorFor(item, words[1]); ok {
+			joined := line.WithValue(i, strings.Join(words, separator))
+			candidates = append(candidates, candidate{Line: joined, reason: item.Flag + " takes its value as one word"})
+		}
+	}
+	return candidates
+}
+
+var unitWord = lazyre.New(`(?i)^(%|m?s|[kmg]i?b|[kmg]b(it|ps))$`)
+
+// separatorFor returns what joins the value of a flag to the next word. It fails if they do not belong together.
+func separatorFor(flag cmdline.Item, next string) (separator string, ok bool) {
+	beginsWithDigit := func(word string) bool { return strings.IndexAny(word, "0123456789") == 0 }
+	switch {
+	case fileName().MatchString(next):
+		return "", false
+	case slices.Contains([]string{"fault", "title", "subtitle", "caption", "message"}, flag.Name):
+		return " ", true
+	case flag.Name == "param" && !strings.Contains(flag.Value, "="):
+		return "=", true
+	case flag.Name == "param":
+		return ",", true
+	case beginsWithDigit(flag.Value) && unitWord().MatchString(next):
+		return "", true
+	}
+
+	isSameKind := beginsWithDigit(flag.Value) == beginsWithDigit(next) && KindOf(flag.Value) == KindOf(next)
+	return ",", isSameKind
+}
+
+// joinArguments corrects a text without its quotes, and a list of topologies without its commas.
+func joinArguments(r refusal) []candidate {
+	arguments := r.Arguments()
+	if len(arguments) < 2 {
+		return nil
+	}
+	join := func(keep int, separator, reason string) []candidate {
+		rest, words := cutArguments(r.Line, keep)
+		joined := cmdline.Argument(strings.Join(words, separator))
+		return []candidate{{Line: rest.Insert(arguments[keep], joined), reason: reason}}
+	}
+
+	const quote = "quote a text of several words"
+	first := r.Items[arguments[0]].Value
+	second := r.Items[arguments[1]].Value
+	switch command := r.Cmd.Name(); {
+	case command == "trace":
+		return join(0, " ", quote)
+	case command == "send-message" && r.mentions(first) && !strings.ContainsAny(first, "0123456789"):
+		return join(0, " ", "the first argument is a node") // the table then adds one
+	case command == "send-message" || command == "set":
+		return join(1, " ", quote)
+	case r.takesTopology && KindOf(first) != "" && KindOf(first) == KindOf(second):
+		return join(0, ",", "to compare several, separate them by commas")
+	}
+	return nil
+}
+
+var gridSize = lazyre.New(`^(\d{1,4})x(\d{1,4})$`)
+
+// sizeAsArgument corrects a number of nodes that was typed as an argument, as in "circular 8" or "grid 3x3".
+func sizeAsArgument(r refusal) []candidate {
+	arguments := r.Arguments()
+	if !r.takesTopology || len(arguments) == 0 || !r.accepts("num-nodes") {
+		return nil
+	}
+
+	reason := "-n sets the number of nodes"
+	if unfit, ok := errors.AsType[*topology.ParamError](r.err); ok { // the number may also be meant as the parameter
+		reason = unfit.Hint() + "; " + reason
+	}
+
+	for _, i := range slices.Backward(arguments) {
+		item := r.Items[i]
+		if size := gridSize().FindStringSubmatch(item.Value); size != nil {
+			rows, _ := strconv.Atoi(size[1])
+			columns, _ := strconv.Atoi(size[2])
+			line := r.WithValue(i, size[2]).WithFlag("num-nodes", strconv.Itoa(rows*columns))
+			return []candidate{{Line: line, reason: "the parameter is the number of columns, and " + reason}}
+		}
+		if numbers().MatchString(item.Value) && r.blames(item) && !r.Has("num-nodes") {
+			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: reason}}
+		}
+	}
+	return nil
+}
+
+// valueAsArgument corrects the value of a flag that was typed as an argument: a name, a file or NAME=VALUE.
+func valueAsArgument(r refusal) (candidates []candidate) {
+	for _, i := range r.Arguments() {
+		word := r.Items[i].Value
+		if !r.takesTopology || KindOf(word) == Topology || !r.blames(r.Items[i]) {
+			continue
+		}
+
+		name, value, isSetting := strings.Cut(word, "=")
+		_, statErr := os.Stat(word)
+		switch {
+		case KindOf(word) != "":
+			return placeName(r, r.Remove(i), word)
+		case isSetting:
+			return lines(r.Replace(i, cmdline.Flag("--"+name, value)))
+		case filepath.Ext(word) == ".toml":
+			return lines(r.Replace(i, cmdline.Flag("--scenario", word)))
+		case statErr == nil && i == r.Arguments()[0]:
+			return lines(r.Insert(i, cmdline.Argument(topology.File)))
+		}
+	}
+	return nil
+}

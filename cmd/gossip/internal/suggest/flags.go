@@ -1,0 +1,116 @@
+package suggest
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/lazyre"
+	"gossip/internal/base/text"
+	"gossip/topology"
+)
+
+// This file has the rules for unknown flags.
+
+// Flags returns the names of the flags of a command of which a word is a typo.
+func Flags(cmd *cobra.Command, word string) []string {
+	return slices.DeleteFunc(visibleFlags(cmd), func(name string) bool { return !text.IsTypo(word, name) })
+}
+
+func visibleFlags(cmd *cobra.Command) (names []string) {
+	collect := func(f *pflag.Flag) {
+		if !f.Hidden {
+			names = append(names, f.Name)
+		}
+	}
+	cmd.LocalFlags().VisitAll(collect)
+	cmd.InheritedFlags().VisitAll(collect)
+	return names
+}
+
+// addDash corrects a long flag with one dash, as in -seed 7.
+func addDash(r refusal) []candidate {
+	for i, item := range r.Items {
+		words := item.Words()
+		if !item.IsArgument() && longFlagWithOneDash().MatchString(words[0]) {
+			words[0] = "-" + words[0]
+			return lines(r.Replace(i, cmdline.Parse(r.Cmd, words).Items...))
+		}
+	}
+	return nil
+}
+
+var longFlagWithOneDash = lazyre.New(`^-[a-z][a-z-]{3,}(=|$)`)
+
+// valueAsFlag corrects a value that was typed as a flag, as in --csv, --per-node or --swim.
+func valueAsFlag(r refusal) []candidate {
+	i := r.unknownFlag()
+	name := r.Items[i].Name
+	rest := r.AsSwitch(i).Remove(i)
+	if slices.Contains(offeredValues(r.Cmd, "output"), name) {
+		return lines(rest.WithFlag("output", name))
+	}
+	if flag, value, _ := strings.Cut(name, "-"); slices.Contains(offeredValues(r.Cmd, flag), value) {
+		return lines(rest.WithFlag(flag, value))
+	}
+	return placeName(r, rest, name)
+}
+
+// topologyParamAsFlag corrects a parameter of a topology that was typed as a flag, as in --degree 4.
+func topologyParamAsFlag(r refusal) []candidate {
+	i := r.unknownFlag()
+	item := r.Items[i]
+	rest := r.Remove(i)
+	if !r.takesTopology || !numbers().MatchString(item.Value) {
+		return nil
+	}
+
+	if len(rest.Arguments()) == 0 {
+		rest = rest.Insert(0, cmdline.Argument("random-regular")) // the default
+	}
+	first := rest.Arguments()[0]
+	kind, _ := topology.Lookup(rest.Items[first].Value)
+
+	for _, p := range kind.Params {
+		switch {
+		case p.Name != item.Name && !slices.Contains(topologyParamSynonyms()[p.Name], item.Name):
+		case p.Positional():
+			line := rest.Insert(first+1, cmdline.Argument(item.Value))
+			return []candidate{{Line: line, reason: "the parameter of a topology follows its name"}}
+		default:
+			return lines(r.Rename(i, p.Flag))
+		}
+	}
+	return nil
+}
+
+// respellFlag corrects a typo in the name of a flag.
+func respellFlag(r refusal) (candidates []candidate) {
+	i := r.unknownFlag()
+	for _, name := range similar(r.Items[i].Name, visibleFlags(r.Cmd)) {
+		candidates = append(candidates, candidate{Line: r.Rename(i, name)})
+	}
+	return candidates
+}
+
+// redirectOutput corrects a file for the result, as in -o results.csv or --csv results.csv.
+func redirectOutput(r refusal) []candidate {
+	formats := map[string]string{".csv": "csv", ".json": "json", ".tex": "latex", ".md": "markdown", ".txt": "text"}
+	for _, i := range r.blamed() {
+		item := r.Items[i]
+		format := formats[filepath.Ext(item.Value)]
+		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
+		if format != "" && namesOutput {
+			return []candidate{{
+				Line:     r.Remove(i).WithFlag("output", format),
+				reason:   "-o chooses the format, and the shell writes the file",
+				redirect: " > " + text.ShellWord(item.Value),
+			}}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,187 @@
+package suggest
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/text"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/scenario"
+	"gossip/topology"
+)
+
+// This file has the rules for names that are misspelled or in the wrong place.
+
+// The kinds of name. Each is also the name of the flag that takes such names.
+const (
+	Protocol   = "protocol"
+	Membership = "membership"
+	Preset     = "preset"
+	Topology   = "topology"
+)
+
+// KindOf returns the kind of a name, or of the first name in a list. It returns "" for an unknown name.
+func KindOf(list string) string {
+	name, _, _ := strings.Cut(list, ",")
+	if name == "" {
+		return ""
+	}
+
+	_, isTextbookName := catalog.ExpandTextbookNames(name, func(string) bool { return false })
+	if _, err := catalog.ParseProtocol(name); err == nil || isTextbookName {
+		return Protocol
+	}
+	if _, err := catalog.LookupMembership(catalog.SpellMembership(name)); err == nil {
+		return Membership
+	}
+	if _, err := scenario.LookupPreset(name); err == nil {
+		return Preset
+	}
+	if _, err := topology.Lookup(name); err == nil {
+		return Topology
+	}
+	return ""
+}
+
+// placeName adds a name to a line, with the flag for its kind. If the line has that flag, the name extends its list.
+func placeName(r refusal, line cmdline.Line, name string) []candidate {
+	kind := KindOf(name)
+	reason := strings.Split(name, ",")[0] + " is a " + kind
+	if strings.Contains(r.err.Error(), reason) {
+		reason = ""
+	}
+
+	switch {
+	case kind == Topology && r.takesTopology:
+		return []candidate{{Line: line.Insert(0, cmdline.Argument(name)), reason: reason}}
+	case kind == "" || !r.accepts(kind):
+		return nil
+	case line.Has(kind):
+		name = line.Items[line.Index(kind)].Value + "," + name
+	}
+	return []candidate{{Line: line.WithFlag(kind, name), reason: reason}}
+}
+
+// valueOfOtherFlag moves a name to the flag for its kind, as for --protocol swim, or names the kind in --baseline.
+func valueOfOtherFlag(r refusal) (candidates []candidate) {
+	for _, i := range r.blamed() {
+		item := r.Items[i]
+		if kind := KindOf(item.Value); item.Name == "baseline" && kind != "" {
+			return lines(r.WithValue(i, kind+"="+item.Value))
+		}
+
+		takesNames := slices.Contains([]string{Protocol, Membership, Preset}, item.Name)
+		if takesNames && KindOf(item.Value) != item.Name {
+			candidates = append(candidates, placeName(r, r.Remove(i), item.Value)...)
+		}
+	}
+	return candidates
+}
+
+// respellName corrects a typo in a value, among the names that the shell's completion offers for it.
+func respellName(r refusal) (candidates []candidate) {
+	for _, i := range r.blamed() {
+		item := r.Items[i]
+		names := offeredValues(r.Cmd, item.Name)
+		if item.Name == Protocol && item.Value == "all" {
+			return lines(r.WithValue(i, strings.Join(spreadingProtocols(), ",")))
+		}
+		if item.Name == "param" {
+			names = paramNames()
+		}
+		if item.IsArgument() && (r.takesTopology || r.Cmd.Name() == "help") {
+			names = allNames()
+		}
+
+		for _, part := range partsOf(item.Value) {
+			if slices.Contains(names, part) || KindOf(part) != "" || !r.mentions(part) {
+				continue
+			}
+			for _, name := range similarValues(part, names) {
+				candidates = append(candidates, candidate{Line: r.WithValue(i, replacePart(item.Value, part, name))})
+			}
+		}
+	}
+	return candidates
+}
+
+// offeredValues returns the values that the shell's completion offers for a flag.
+func offeredValues(cmd *cobra.Command, flag string) (values []string) {
+	complete, ok := cmd.GetFlagCompletionFunc(flag)
+	if !ok {
+		return nil
+	}
+
+	offers, directive := complete(cmd, nil, "")
+	if directive&cobra.ShellCompDirectiveFilterFileExt != 0 { // the offers are extensions of files
+		return nil
+	}
+	for _, offer := range offers {
+		value, _, _ := strings.Cut(offer, "\t") // a description follows the tab
+		values = append(values, value)
+	}
+	return values
+}
+
+// allNames returns the names of all kinds.
+func allNames() (names []string) {
+	for _, kind := range topology.Kinds() {
+		names = append(names, kind.Name)
+	}
+	for _, info := range catalog.Protocols() {
+		names = append(names, info.Name)
+	}
+	for _, info := range catalog.Memberships() {
+		names = append(names, info.Name)
+	}
+	for _, preset := range scenario.Presets() {
+		names = append(names, preset.Name)
+	}
+	return names
+}
+
+// spreadingProtocols returns the protocols that can be compared with the default protocol.
+func spreadingProtocols() (names []string) {
+	for _, info := range catalog.Protocols() {
+		if info.SpreadsMessages() {
+			names = append(names, info.Name)
+		}
+	}
+	return names
+}
+
+// similarValues is like similar, but also finds a name that is one word of a longer term, as phi is in phi-accrual.
+func similarValues(term string, names []string) []string {
+	if numbers().MatchString(term) { // a number that is almost the same is another number
+		return nil
+	}
+	if near := similar(term, names); len(near) > 0 {
+		return near
+	}
+
+	words := strings.FieldsFunc(strings.ToLower(term), func(c rune) bool { return c == '-' || c == ' ' })
+	return slices.DeleteFunc(words, func(word string) bool { return !slices.Contains(names, word) })
+}
+
+// similar returns the names of which a word is another spelling, or else a typo, or else the beginning.
+func similar(word string, names []string) []string {
+	const minPrefix = 3
+	tests := []func(name string) bool{
+		func(name string) bool { return text.SameName(singular(word), singular(name)) },
+		func(name string) bool { return text.IsTypo(word, name) },
+		func(name string) bool { return len(word) >= minPrefix && strings.HasPrefix(name, word) },
+	}
+
+	for _, isMeant := range tests {
+		near := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !isMeant(name) })
+		if len(near) > 0 {
+			return near
+		}
+	}
+	return nil
+}
+
+func singular(word string) string { return strings.TrimSuffix(word, "s") }

@@ -1,0 +1,203 @@
+package suggest
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gossip/cmd/gossip/internal/cmdline"
+)
+
+// These limits bound the search, and the length of a hint.
+const (
+	maxChecks      = 200
+	maxCorrections = 8 // in one line
+	maxCommands    = 3
+)
+
+// Program is what the package needs to know about the commands.
+type Program struct {
+	// Parse splits a command line, among all commands.
+	Parse func(words []string) cmdline.Line
+	// Check returns the error with which the program would refuse a command line, or nil. It must have no effects.
+	Check func(words []string) error
+	// TakesTopology reports whether the arguments of a command are TOPOLOGY [PARAM].
+	TakesTopology func(*cobra.Command) bool
+}
+
+// A Suggestion has the command lines that the user may have meant.
+type Suggestion struct {
+	Reason   string   // what the user needs to know about the correction; may be empty
+	Commands []string // quoted for a shell; empty if no correction was found
+}
+
+// AddTo returns the hint of an error with the suggestion. The hint stays as the explanation, unless the suggestion has
+// its own, or the hint advises something else.
+func (s Suggestion) AddTo(hint string) string {
+	if len(s.Commands) == 0 {
+		return hint
+	}
+
+	commands := strings.Join(s.Commands, "\n")
+	isRejected := func(name string) bool { return !strings.Contains(commands, name) }
+	advisesOtherwise := strings.Contains(hint, "gossip ") || slices.ContainsFunc(advisedNames(hint), isRejected)
+	if s.Reason != "" || advisesOtherwise {
+		hint = s.Reason
+	}
+	return strings.TrimSpace(hint + "\n" + commands)
+}
+
+// For returns the suggestion for a command line that was refused with err.
+func (p Program) For(words []string, err error) Suggestion {
+	if p.Check(words) == nil { // Check does not see this mistake, so it cannot confirm a correction either
+		return Suggestion{}
+	}
+
+	line := p.Parse(words)
+	s := search{Program: p, seen: map[string]bool{line.String(): true}}
+	return s.correct(refusal{Line: line, err: err}, maxCorrections)
+}
+
+// A refusal is a command line with the error that it has caused.
+type refusal struct {
+	cmdline.Line
+	err           error
+	takesTopology bool
+}
+
+// A candidate is a command line in which one mistake may be corrected.
+type candidate struct {
+	cmdline.Line
+	reason   string // see Suggestion.Reason
+	redirect string // a redirection of the shell that follows the line; may be empty
+}
+
+// A rule returns the candidates for one kind of mistake, the most likely first.
+type rule func(refusal) []candidate
+
+// rulesFor returns the rules that apply to a refusal, the most specific first.
+func rulesFor(r refusal) []rule {
+	switch {
+	case !r.Cmd.HasParent():
+		return []rule{joinCommand, applyTable, dropVerb, dropObject, faultAsCommand, nameAsCommand, respellCommand}
+	case r.unknownFlag() >= 0:
+		return []rule{
+			addDash, applyTable, redirectOutput, valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag,
+			respellFlag,
+		}
+	}
+	return []rule{
+		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments, respellFault,
+		respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams, addOwnerOfParam,
+		followHint, respellName,
+	}
+}
+
+// search is a depth-first search for a line that the program accepts.
+type search struct {
+	Program
+	seen map[string]bool // the lines that were checked
+}
+
+// correct returns the accepted lines of the first rule that leads to any, with at most depth corrections.
+func (s *search) correct(r refusal, depth int) Suggestion {
+	if depth == 0 {
+		return Suggestion{}
+	}
+
+	r.takesTopology = s.TakesTopology(r.Cmd)
+	for _, rule := range rulesFor(r) {
+		if found := s.try(rule(r), r.err, depth); len(found.Commands) > 0 {
+			return found
+		}
+	}
+	return Suggestion{}
+}
+
+// try returns the candidates that the program accepts. If there are none, it goes on with the candidates that no
+// longer cause the error before.
+func (s *search) try(candidates []candidate, before error, depth int) (found Suggestion) {
+	var improved []candidate
+	var errs []error // errs[i] is the error of improved[i]
+	for _, c := range candidates {
+		c.Line = s.Parse(c.Words())
+		isExhausted := len(s.seen) > maxChecks || len(found.Commands) == maxCommands
+		if isExhausted || s.seen[c.String()] {
+			continue
+		}
+		s.seen[c.String()] = true
+
+		switch err := s.Check(c.Words()); {
+		case err == nil:
+			found.Commands = append(found.Commands, c.String()+c.redirect)
+			found.Reason = cmp.Or(found.Reason, c.reason)
+		case err.Error() != before.Error():
+			improved = append(improved, c)
+			errs = append(errs, err)
+		}
+	}
+
+	for i, c := range improved {
+		if len(found.Commands) > 0 {
+			break
+		}
+
+		found = s.correct(refusal{Line: c.Line, err: errs[i]}, depth-1)
+		found.Reason = cmp.Or(found.Reason, c.reason)
+		for j := range found.Commands {
+			found.Commands[j] += c.redirect
+		}
+	}
+	return found
+}
+
+// unknownFlag returns the index of the unknown flag that the error is about, or -1.
+func (r refusal) unknownFlag() int {
+	return slices.IndexFunc(r.Items, func(item cmdline.Item) bool { return item.IsUnknown && r.mentions(item.Flag) })
+}
+
+// blames reports whether the error is about an item. Rules leave the other items as the user has typed them.
+func (r refusal) blames(item cmdline.Item) bool {
+	if item.IsUnknown {
+		return r.mentions(item.Flag)
+	}
+	if !item.IsArgument() && r.mentions("--"+item.Name) {
+		return true
+	}
+	return slices.ContainsFunc(partsOf(item.Value), r.mentions)
+}
+
+// blamed returns the indexes of the items that the error is about.
+func (r refusal) blamed() (indexes []int) {
+	for i, item := range r.Items {
+		if r.blames(item) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// mentions reports whether the text of the error has a word.
+func (r refusal) mentions(word string) bool {
+	const boundary = `[^\w-]`
+	pattern := "(?i)" + boundary + regexp.QuoteMeta(word) + boundary
+	isFound, _ := regexp.MatchString(pattern, " "+r.err.Error()+" ") // a word with invalid UTF-8 is not found
+	return isFound
+}
+
+// accepts reports whether the command of the line has a flag that its help lists.
+func (r refusal) accepts(name string) bool {
+	flag := r.Cmd.Flag(name)
+	return flag != nil && !flag.Hidden
+}
+
+// lines returns candidates that need no reason.
+func lines(corrected ...cmdline.Line) (candidates []candidate) {
+	for _, line := range corrected {
+		candidates = append(candidates, candidate{Line: line})
+	}
+	return candidates
+}

@@ -1,0 +1,232 @@
+package suggest
+
+import "slices"
+
+// A row says what users mean when they type something that the program refuses.
+//
+// Both typed and meant begin with a command, which is followed by the first arguments and then by some flags. Whatever
+// else the user has typed is kept. The command * is any command that has the flags of meant. In typed, a|b matches
+// either word. A variable matches a value, which meant repeats; see variables.match. A period means that no further
+// arguments may follow.
+type row struct {
+	typed  string
+	meant  string
+	reason string // replaces the hint of the error; may be empty
+}
+
+// topologyCommands stands for the commands that describe a network, where * would be too general.
+const topologyCommands = "start-network|simulate|run|compare|advise|judge"
+
+// table returns all rows. If several rows fit, the user gets the choice. No row is needed for a typo, or for what the
+// rules find: a fault, a parameter, a protocol, a topology or a format in the wrong place.
+func table() []row {
+	return slices.Concat(commandRows(), argumentRows(), flagRows(), valueRows())
+}
+
+// commandRows are about commands that have another name.
+func commandRows() []row {
+	const (
+		crashOrRemove   = "a crashed node can be restarted, but a removed node is gone"
+		comparesDrivers = "compare checks the simulator against real nodes; simulate compares settings"
+	)
+	return []row{
+		{typed: "up|create|init|launch|spawn|new-network", meant: "start-network"},
+		{typed: "down|kill|shutdown|destroy|teardown|quit|clean|delete-network|remove-network .", meant: "stop-network"},
+		{typed: "publish|post|broadcast|new|say|event|message|msg", meant: "send-message"},
+		{typed: "read|inbox|fetch|receive|history", meant: "get-messages"},
+		{typed: "neighbors|neighbours", meant: "list-peers"},
+		{typed: "inspect|info|ping|describe-node|node-info|list-nodes $NODE .", meant: "list-nodes"},
+		{typed: "network ls", meant: "list-networks"},
+		{typed: "ls|list|info|show|health|network-status", meant: "list-nodes"},
+		{typed: "ls|list", meant: "list-networks"},
+		{typed: "stats|statistics", meant: "list-nodes --metrics"},
+		{typed: "tags|services", meant: "list-members"},
+		{typed: "subscriptions", meant: "list-topics"},
+		{typed: "tail|follow|monitor|events", meant: "watch"},
+		{typed: "path|paths|trace-message", meant: "trace"},
+		{typed: "graph|draw|export|visualize|topology|plot-network", meant: "plot"},
+		{typed: "topology $A", meant: "describe-topology $A"},
+		{typed: "web|browser|gui|page|webui|web-ui|dashboard|serve|open|demo", meant: "ui"},
+		{typed: "lesson|lessons|tutorial", meant: "ui --lesson"},
+
+		{typed: "kill|stop-node|stop-network $NODE", meant: "fault 'crash $NODE'", reason: crashOrRemove},
+		{typed: "kill|stop-node|stop-network|rm|remove|delete-node|force-leave $NODE", meant: "remove-node $NODE"},
+		{typed: "revive|recover|restore|start-node $NODE", meant: "restart-node $NODE"},
+		{typed: "join|new-node|create-node .", meant: "add-node"},
+		{typed: "link|add-peer|add-link|add-edge", meant: "connect"},
+		{typed: "unlink|remove-peer|remove-link|remove-edge", meant: "disconnect"},
+		{typed: "rewire|restructure|set-topology", meant: "restructure-network"},
+		{typed: "inject|inject-fault|chaos", meant: "fault"},
+		{typed: "latency|delay $A", meant: "fault --latency $A"},
+		{typed: "loss $A", meant: "fault --loss $A"},
+		{typed: "fault list|ls|show|status", meant: "faults"},
+		{typed: "fault --list", meant: "faults"},
+		{typed: "unpause|resume $NODE .", meant: "heal"},
+		{typed: "fault heal", meant: "heal"},
+		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all"},
+		{typed: "fault|faults --clear|--heal|--reset", meant: "heal all"},
+		{typed: "clear-faults|recover|repair|restore .", meant: "heal all"},
+		{typed: "resume|resume-network|restart-network .", meant: "start-network --resume"},
+
+		{typed: "put|write", meant: "set"},
+		{typed: "tag|add-tag|register", meant: "set-tag"},
+		{typed: "untag|delete-tag|deregister", meant: "remove-tag"},
+		{typed: "sample", meant: "sample-peers"},
+		{typed: "ring|tokens|getendpoints", meant: "locate"},
+		{typed: "prometheus|exporter", meant: "metrics"},
+		{typed: "keygen|keys", meant: "create-keys"},
+
+		{typed: "simulation|sweep|experiment", meant: "simulate"},
+		{typed: "compare $LIST", meant: "simulate $LIST", reason: comparesDrivers},
+		{typed: "compare --protocol $LIST", meant: "simulate --protocol $LIST", reason: comparesDrivers},
+		{typed: "compare --num-nodes $LIST", meant: "simulate -n $LIST", reason: comparesDrivers},
+		{typed: "benchmark", meant: "bench"},
+		{typed: "recommend|tune", meant: "advise"},
+		{typed: "blame|culprit|analyze", meant: "diagnose"},
+		{typed: "test|check", meant: "judge"},
+		{typed: "describe|explain|info|man|docs $A", meant: "help $A"},
+		{typed: "* help .", meant: "* --help"},
+		{typed: "help nc|telnet|verbs", meant: "help line-protocol"},
+		{typed: "help latency|loss|bandwidth", meant: "help network-model"},
+		{typed: "gossip -v|-V", meant: "version"},
+		{typed: "* --list-protocols", meant: "protocols"},
+		{typed: "* --list-topologies", meant: "topologies"},
+		{typed: "* --list-presets", meant: "presets"},
+		{typed: "* --list-metrics", meant: "help simulate-metrics"},
+	}
+}
+
+// argumentRows are about arguments that are missing, or were given as flags.
+func argumentRows() []row {
+	const (
+		nodeCommands = "send-message|get-messages|list-peers|remove-node|restart-node|logs|list-members|sample-peers"
+		textFlags    = "--message|--text|--msg|-m"
+		nodeIsFirst  = "the first argument is a node"
+		allPeers     = "list-peers shows one node, and list-nodes the peers of all"
+		oneNode      = "get-messages shows one node; trace shows which nodes have a message"
+	)
+	return []row{
+		{typed: nodeCommands + " --node|--nodes|--from|--to|--id|-n $A", meant: "* $A"},
+		{typed: "send-message|get-messages|list-peers|logs 0", meant: "* 1", reason: "node IDs begin at 1"},
+		{typed: "send-message $A " + textFlags + " $B", meant: "* $A $B"},
+		{typed: "send-message|trace . --id|" + textFlags + " $A", meant: "* $A"},
+		{typed: "send-message $N .", meant: "* $N -", reason: "give a text, or - to send the lines of standard input"},
+		{typed: "send-message $A $B $TIME .", meant: "* $A $B --wait --timeout $TIME"},
+		{typed: "send-message $N --stdin", meant: "* $N -"},
+		{typed: "send-message all|any|random $A", meant: "* 1 $A", reason: "a message spreads from one node to all"},
+		{typed: "send-message $TEXT $N .", meant: "* $N $TEXT", reason: nodeIsFirst},
+		{typed: "send-message $TEXT .", meant: "* 1 $TEXT", reason: nodeIsFirst},
+		{typed: "get-messages $A --unread|--new", meant: "* $A unread"},
+		{typed: "get-messages $A --read", meant: "* $A read"},
+		{typed: "get-messages $A --all", meant: "* $A all"},
+		{typed: "get-messages .", meant: "* 1", reason: oneNode},
+		{typed: "get-messages all .", meant: "* 1", reason: oneNode},
+		{typed: "get-messages . --all", meant: "* 1", reason: oneNode},
+		{typed: "get-messages $A --follow|--watch|-f", meant: "watch --messages"},
+		{typed: "list-peers .", meant: "list-nodes", reason: allPeers},
+		{typed: "list-peers $A $NODE .", meant: "list-nodes", reason: allPeers},
+		{typed: "list-peers all .", meant: "list-nodes", reason: allPeers},
+		{typed: "list-peers . --all|-a", meant: "list-nodes", reason: allPeers},
+		{typed: "add-node $N", meant: "*", reason: "add-node adds one node, and chooses its ID"},
+		{typed: "stop-network all", meant: "* --all"},
+		{typed: "stop-network $TEXT", meant: "* -N $TEXT"},
+		{typed: "set|add $NODE $A $B .", meant: "* $A $B --node $NODE"},
+		{typed: "get|delete $NODE $TEXT .", meant: "* $TEXT --node $NODE"},
+		{typed: "heal --all", meant: "* all"},
+		{typed: "trace --last|--latest", meant: "*"},
+		{typed: "trace $A --plot|--output $FILE", meant: "plot $FILE --message $A"},
+		{typed: "plot --output|--out|--file|--plot $FILE", meant: "* $FILE"},
+		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE"},
+		{typed: "diagnose --logs|--dir|--file $A", meant: "* $A"},
+		{typed: topologyCommands + " --file|--graph|--edges|--graph-file $FILE", meant: "* $FILE"},
+	}
+}
+
+// flagRows are about flags that have another name.
+func flagRows() []row {
+	const (
+		ports      = "node N listens on the port --ports-origin + N"
+		faultFlags = "--crash|--crashes|--fail|--failures|--failure-rate|--kill"
+	)
+	return []row{
+		{typed: topologyCommands + " --n|--node-count|--size|--members|--replicas $N", meant: "* -n $N"},
+		{typed: "start-network --count $N", meant: "* -n $N"},
+		{typed: "* --name $A", meant: "* -N $A"},
+		{typed: "* --format|--output-format|-f $A", meant: "* -o $A"},
+		{typed: topologyCommands + " --graph|--type|--topo|--topologies|-t $TEXT", meant: "* $TEXT"},
+		{typed: "* --algorithm|--algo|--compare|-p $TEXT", meant: "* --protocol $TEXT"},
+		{typed: "* --config|-c|-f $FILE", meant: "* --scenario $FILE"},
+		{typed: "* --set|--option|--parameter $A", meant: "* --param $A"},
+		{typed: "* -s $N", meant: "* --seed $N"},
+		{typed: "* --port|--base-port|--port-base|--start-port|-p $N", meant: "* --ports-origin $N", reason: ports},
+		{typed: "* --port|-p $N", meant: "* --listen 127.0.0.1:$N"},
+		{typed: "* --addr|--address|--bind $A", meant: "* --listen $A"},
+		{typed: "* --no-open|--headless", meant: "* --no-browser"},
+		{typed: "* --persist|--persistent", meant: "* --durable"},
+
+		{typed: "* --uplink|--bandwidth $A", meant: "* --upload $A"},
+		{typed: "* --delay $A", meant: "* --latency $A"},
+		{typed: "* --packet-loss|--loss-rate|--drop-rate|--drop $A", meant: "* --loss $A"},
+		{
+			typed:  "* --drop|--byzantine|--malicious $A",
+			meant:  "* --fault 'drop $A'",
+			reason: "the fault drop makes some nodes forward nothing",
+		},
+		{typed: "* " + faultFlags + " $A", meant: "* --fault 'crash $A'"},
+		{typed: "* --message-size|--msg-size|--payload|--payload-size|--block-size $A", meant: "* --size $A"},
+		{typed: "* --num-messages|--count|-m $N", meant: "* --messages $N"},
+		{typed: "* --source|--origin|--sender $A", meant: "* --from $A"},
+		{typed: "* --trials|--repeat|--repeats|--repetitions|--iterations|--reps|--seeds $N", meant: "* --runs $N"},
+		{typed: "* --rounds|--max-rounds|--cycles|--steps $N", meant: "* --synchronous --until $N"},
+		{typed: "* --duration|--time|--for|--time-limit|--max-time|--timeout $A", meant: "* --until $A"},
+		{typed: "* --until|--time|--for|--time-limit $A", meant: "* --duration $A"},
+		{typed: "* --duration|--until|--time $A", meant: "* --for $A"},
+		{typed: "* --coverage $A", meant: "* --reliability $A", reason: "the goal is the chance to reach all nodes"},
+		{typed: "* --false-positives $A", meant: "* --false-alarms $A"},
+		{typed: "* --connect|--to|--neighbors $A", meant: "* --peers $A"},
+		{typed: "* --tail $N", meant: "* --lines $N"},
+		{typed: "* -w", meant: "* --wait"},
+		{typed: "* --shortest", meant: "* --path"},
+		{typed: "* --paths", meant: "* --all-paths"},
+		{typed: "* --timestamps", meant: "* --time"},
+		{typed: "simulate --real", meant: "run"},
+
+		{typed: "stop-network|remove-node --force|--yes|-f|-y", meant: "*", reason: "no command asks for confirmation"},
+		{typed: "start-network --detach|--background|--daemon|-d", meant: "*", reason: "nodes run in the background"},
+		{typed: "start-network --wait", meant: "*", reason: "the command always waits until the nodes are ready"},
+		{typed: "* --quiet|-q", meant: "*", reason: "the result goes to standard output, and all else to standard error"},
+		{typed: "* --verbose|-v", meant: "* --metrics all"},
+	}
+}
+
+// valueRows are about values that have another name.
+func valueRows() []row {
+	return []row{
+		{typed: "* --output|--out|--save|--chart $IMAGE", meant: "* --plot $IMAGE"},
+		{typed: "* --plot", meant: "* --plot plot.svg"},
+		{typed: "* --output md", meant: "* -o markdown"},
+		{typed: "* --output tex", meant: "* -o latex"},
+		{typed: "* --output table|plain|txt|wide", meant: "* -o text"},
+		{typed: "* --output csv|yaml", meant: "* -o json"},
+		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous"},
+		{typed: "* --per second", meant: "* --per time"},
+		{typed: "* --metrics latency|time|delay", meant: "* --metrics t_avg,t_last"},
+		{typed: "* --metric latency|time|delay", meant: "* --metric t_last"},
+		{typed: "* --protocol epidemic|gossip", meant: "* --protocol rumor"},
+		{typed: "* --protocol gnutella|gossip1", meant: "* --protocol probabilistic"},
+		{typed: "* --preset serf|memberlist", meant: "* --preset consul-lan"},
+		{typed: "* --preset mimir", meant: "* --preset loki"},
+	}
+}
+
+// topologyParamSynonyms returns the other names that people use for each parameter of a topology.
+func topologyParamSynonyms() map[string][]string {
+	return map[string][]string{
+		"degree":             {"d", "peers", "neighbors"},
+		"edges":              {"m", "links"},
+		"k":                  {"degree", "peers", "neighbors"},
+		"partitions":         {"groups", "parts"},
+		"edge_probability":   {"p", "probability"},
+		"rewire_probability": {"p", "probability", "beta"},
+	}
+}

@@ -1,0 +1,41 @@
+package text
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestErrorsWrapExceptWhatIsCopied(t *testing.T) {
+	const hint = "stop it with gossip stop-network -N default, or don't use the node's 'crash 1 at 2s'\n" +
+		"gossip send-message 1 'it'\\''s a, or  b' --wait --timeout 10s\n" +
+		"gossip list-nodes lists the nodes of the network"
+
+	var b strings.Builder
+	WriteError(&b, "this network is already running, with 16 nodes\nthe end of a log is quoted as it is", hint, 30)
+	assert.Equal(t, `error: this network is already
+       running, with 16 nodes
+  the end of a log is quoted as it is
+hint: stop it with
+      gossip stop-network -N default,
+      or don't use the node's
+      'crash 1 at 2s'
+hint: gossip send-message 1 'it'\''s a, or  b' --wait --timeout 10s
+hint: gossip list-nodes lists
+      the nodes of the network
+`, b.String())
+
+	b.Reset()
+	WriteError(&b, "failed", hint, NoWrap)
+	assert.Equal(t, 4, strings.Count(b.String(), "\n"))
+}
+
+func TestIsTypo(t *testing.T) {
+	for word, name := range map[string]string{"rumer": "rumor", "sned": "send", "protcl-x": "protocol-x"} {
+		assert.True(t, IsTypo(word, name), word)
+	}
+	for word, name := range map[string]string{"churn": "chart", "port": "plot", "force": "forget", "up": "ui"} {
+		assert.False(t, IsTypo(word, name), word)
+	}
+}
