@@ -21,6 +21,11 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	if err := n.record.CheckLies(plan); err != nil {
 		return nil, err
 	}
+	for _, f := range plan {
+		if err := n.checkTargets(f); err != nil {
+			return nil, problem.Wrap(err, "fault %q", f.Typed())
+		}
+	}
 
 	// Package fault assumes that the nodes 1 to lastID all run and are honest. To tell it otherwise, put faults before
 	// the plan that lead to the actual state. Each such fault adds one change to the start of the timeline, and these
@@ -39,16 +44,6 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 			WithHint("add latency first, for example with gossip fault --latency 50ms")
 	}
 	return line[len(existing):], nil
-}
-
-// Scene describes the network as it is now, for fault.Fault.WhyIdle.
-func (n *Network) Scene() fault.Scene {
-	hasMembership := n.record.HasMembership()
-	scene := fault.Scene{HasLatency: n.record.LongestLatency() > 0, HasDatagrams: hasMembership}
-	if !hasMembership {
-		scene.Peers = n.record.PeerIDs
-	}
-	return scene
 }
 
 // existingFaults describes the current state of the nodes as at most two faults. One crashes the nodes that are dead

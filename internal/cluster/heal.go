@@ -1,25 +1,28 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/model/fault"
 )
 
-// Heal undoes the named faults. Without a name, it undoes all faults except the link settings of SetLinks. It waits
-// until the nodes that had crashed have their links and their data, and returns the faults that it has undone.
-func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, error) {
-	for _, name := range names {
-		isNamed := func(f record.Fault) bool { return f.Name == name }
-		if !slices.ContainsFunc(n.record.Faults, isNamed) {
-			return nil, problem.Usagef("there is no fault %q", name).WithHint(n.healHint(name, names))
-		}
+// AllFaults is the name with which Heal undoes everything that was injected, including link settings.
+const AllFaults = "all"
+
+// Heal undoes the faults with the given names or texts. Without a name, it undoes all faults except the link settings
+// of SetLinks. It waits until the nodes that had crashed have their links and their data, and returns the faults that
+// it has undone.
+func (n *Network) Heal(ctx context.Context, words ...string) ([]record.Fault, error) {
+	names, err := n.faultNames(words)
+	if err != nil {
+		return nil, err
 	}
 
 	before := n.record.Clone()
@@ -27,7 +30,8 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 		if len(names) == 0 {
 			return !f.IsLinkSetting()
 		}
-		return slices.Contains(names, f.Name)
+		isFromStart := f.IsLinkSetting() && !f.IsInjected()
+		return slices.Contains(names, f.Name) || (slices.Contains(names, AllFaults) && !isFromStart)
 	})
 	if err == nil {
 		err = n.RepairLosses(ctx, healed)
@@ -73,22 +77,55 @@ func (n *Network) reopenLinks(ctx context.Context) error {
 	return nil
 }
 
-// healHint suggests the fault that the user probably meant by an unknown name. Users tend to type the text of a fault
-// instead of its name. That text may be split over several arguments, so allNames has all names that Heal got.
-func (n *Network) healHint(name string, allNames []string) string {
-	compact := func(text string) string { return strings.Join(strings.Fields(text), "") }
-	joined := strings.Join(allNames, "")
-	i := slices.IndexFunc(n.record.Faults, func(f record.Fault) bool {
-		return compact(f.Text) == compact(name) || compact(f.Text) == compact(joined)
-	})
-	if i < 0 {
-		kind, _, _ := strings.Cut(name, " ")
-		i = slices.IndexFunc(n.record.Faults, func(f record.Fault) bool { return f.Name == kind })
-	}
-	if i < 0 {
-		return "gossip faults lists the active faults"
+// faultNames returns the names of the active faults that the arguments of Heal select. Each argument is a name or a
+// text, or all arguments together are one text.
+func (n *Network) faultNames(args []string) (names []string, _ error) {
+	whole := strings.Join(args, " ")
+	if names := n.faultsCalled(whole); names != nil {
+		return names, nil
 	}
 
-	meant := n.record.Faults[i]
-	return fmt.Sprintf("heal takes the name of a fault: gossip heal %s clears %s", meant.Name, meant.Quoted())
+	for i, arg := range args {
+		called := n.faultsCalled(arg)
+		if arg == AllFaults && i == 0 { // in "pause all", the word stands for nodes
+			called = []string{AllFaults}
+		}
+		if called == nil {
+			return nil, n.unknownFaultError(arg, args)
+		}
+		names = append(names, called...)
+	}
+	return names, nil
+}
+
+// faultsCalled returns the names of the active faults that have the given name or text.
+func (n *Network) faultsCalled(typed string) (names []string) {
+	typed = strings.Join(strings.Fields(typed), " ")
+	nodeNames := n.record.Names()
+	for _, f := range n.record.Faults {
+		if typed == f.Name || typed == f.Text || typed == f.TextWithNames(nodeNames) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// unknownFaultError refuses an argument of Heal. Its hint has a command for each active fault that the user may have
+// meant: one of the same kind, or one of the node that the argument names.
+func (n *Network) unknownFaultError(unknown string, args []string) error {
+	whole := strings.Join(args, " ")
+	if _, err := fault.Parse(whole, fault.Clock{}); err == nil {
+		unknown = whole
+	}
+	kind, _, _ := strings.Cut(unknown, " ")
+	id, _ := text.ParseNode(unknown)
+
+	var lines []string
+	for _, f := range n.record.Faults {
+		if strings.HasPrefix(f.Text, kind+" ") || slices.Contains(f.Nodes, id) {
+			lines = append(lines, "to clear "+f.Quoted()+":", "gossip heal "+f.Name)
+		}
+	}
+	hint := cmp.Or(strings.Join(lines, "\n"), "gossip faults lists the active faults")
+	return problem.Usagef("there is no fault %q", unknown).WithHint(hint)
 }

@@ -10,12 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
-	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
@@ -31,11 +29,12 @@ type faultOptions struct {
 func newFaultCommand(c *cli) *cobra.Command {
 	opts := faultOptions{seed: flags.Seed{Value: rand.Uint64N(randomSeedLimit)}}
 	cmd := &cobra.Command{
-		Use:   "fault ['FAULT'] [--latency DELAY] [--loss FRACTION] [--for TIME]",
+		Use:   "fault [FAULT] [--latency DELAY] [--loss FRACTION] [--for TIME]",
 		Short: "Inject a fault into the running network",
 		Long: `
 Inject a fault into the running network: crash, restart or pause nodes, make them lie, or drop or corrupt
 messages, or disrupt links. gossip help faults has the syntax, and gossip heal clears a fault.
+Put a fault in quotes if it has | or an arrow, which the shell would take for itself.
 
 Times are measured from now. The command prints each fault as it is injected or cleared, with the nodes it affects and
 the name that gossip heal accepts.
@@ -45,23 +44,26 @@ you run gossip heal. For any other fault, and for one that repeats, the command
 keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
 the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
-The flags for links, such as --latency and --loss, apply to all links.
-Each covers the value with which the network was started, until you clear it by name, as in gossip heal latency.
+The flags for links, such as --latency and --loss, apply to all links. You can also write them as gossip faults
+prints them, as in gossip fault loss 10%.
+Each covers the value with which the network was started, until gossip heal all clears it, or you clear it by name,
+as in gossip heal latency.
 Without a FAULT, --for clears them. A slow fault multiplies the latency, so it needs one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: `  gossip fault 'partition 1..8 | 9..16' --for 10s
-  gossip fault 'crash 30% at 2s for 5s'
-  gossip fault 'crash 2 hubs'
+		Example: `  gossip fault crash 3
+  gossip fault 'partition 1..8 | 9..16' --for 10s
+  gossip fault crash 30% at 2s for 5s
+  gossip fault crash 2 hubs
   gossip fault 'cut 3 -> 9'
-  gossip fault 'drop 30%'
-  gossip fault 'lie 3 with 1000'
-  gossip fault 'slow 7 by 10' --latency 50ms
+  gossip fault drop 30%
+  gossip fault lie 3 with 1000
+  gossip fault slow 7 by 10 --latency 50ms
   gossip fault --latency 50ms..200ms --loss 2%
-  gossip heal cut slow latency loss`,
+  gossip heal all`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			plan, err := opts.parse(c, args, cmd.Flags().Changed("for"))
+			plan, err := opts.parse(c, args)
 			if err != nil {
 				return err
 			}
@@ -74,67 +76,9 @@ Without a FAULT, --for clears them. A slow fault multiplies the latency, so it n
 		"clear FAULT, or else the link settings, after this time, such as 10s")
 	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
+	cmd.ValidArgsFunction = c.completeFault(opts.links)
+	markSignedArgument(cmd, 1)
 	return cmd
-}
-
-// parse checks the arguments and flags, and returns a plan with the fault. The plan is nil if only link settings were
-// given. hasFor says whether --for was given.
-func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, error) {
-	linkFlags := o.links.Names()
-
-	// A latency with a source, such as world or geo, gives each link its own value.
-	if latency, _ := settings.ParseLatency(o.links.Text("latency")); latency.Source != "" {
-		return nil, problem.Usagef("--latency %s can be set only when a network starts", latency.Source).
-			WithHint("give the flag to gossip start-network")
-	}
-	if err := checkFaultArgs(args, linkFlags, hasFor); err != nil {
-		return nil, err
-	}
-
-	phrase := strings.Join(args, " ")
-	if phrase == "" && linkFlags != nil {
-		if hasFor && o.length <= 0 {
-			return nil, problem.Usagef("--for must be positive, not %v", o.length).WithHint("use a time such as 10s")
-		}
-		return nil, nil
-	}
-	if hasFor {
-		phrase += " for " + o.length.String()
-	}
-
-	f, err := withNodeNames(c, func(names nodename.Table) (fault.Fault, error) {
-		return fault.ParseWithNames(phrase, fault.Clock{}, names)
-	})
-	if err != nil {
-		return nil, err
-	}
-	if f.IsJoin() {
-		return nil, problem.Usagef("fault %q: the nodes of a running network have joined already", phrase).
-			WithHint("gossip add-node starts a new node; gossip simulate supports the fault join")
-	}
-	return fault.Plan{f.TypedAs(phrase)}, nil
-}
-
-// checkFaultArgs checks the arguments of gossip fault against its flags. linkFlags names the link settings that were
-// given, and hasFor says whether --for was given.
-func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
-	phrase := strings.Join(args, " ")
-	if err := settings.CheckFaultNames(phrase); err != nil {
-		return err
-	}
-
-	switch {
-	case len(args) > 1:
-		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
-			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
-				strings.ReplaceAll(phrase, "'", `'\''`) + "'")
-	case hasFor && phrase == "" && linkFlags == nil:
-		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
-	case len(args) == 0 && linkFlags == nil:
-		return problem.Usagef("specify a fault, --latency or --loss").
-			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
-	}
-	return nil
 }
 
 // runFault applies the given link settings, and then injects the faults of the plan on schedule.
@@ -174,8 +118,11 @@ func injectPlan(ctx context.Context, c *cli, network *cluster.Network, plan faul
 		return err
 	}
 	for _, f := range plan { // the plan has at most one fault, so the whole timeline belongs to it
-		if reason := f.WhyIdle(timeline, network.Scene()); reason != "" {
+		if reason := network.WhyIdle(f, timeline); reason != "" {
 			c.noteEach(reason.Note(f.Typed()))
+		}
+		if nodes := f.Targets()[0]; f.Kind == fault.Drop.Fault() && nodes.Which == fault.Percentage {
+			c.noteUnlessJSON("drop makes %g%% of the nodes withhold messages; packet loss is --loss", nodes.Percent)
 		}
 	}
 	if plan.HasHubs() {

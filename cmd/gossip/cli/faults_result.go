@@ -63,7 +63,7 @@ func (c *cli) noteUncovered(rec record.Network, changed []record.Fault) {
 			continue
 		}
 		for _, f := range rec.SettingsOf(ended.Name) {
-			c.noteUnlessJSON("%s applies again; gossip heal %s clears that too", f.Quoted(), f.Name)
+			c.noteUnlessJSON("%s applies again", f.Quoted())
 		}
 	}
 }

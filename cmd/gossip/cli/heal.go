@@ -2,7 +2,7 @@ package cli
 
 import (
 	"errors"
-	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,17 +16,19 @@ import (
 )
 
 func newHealCommand(c *cli) *cobra.Command {
-	return &cobra.Command{
-		Use:   "heal [NAME]...",
+	cmd := &cobra.Command{
+		Use:   "heal [all | NAME... | FAULT]",
 		Short: "Clear active faults",
 		Long: `
-Clear the named faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip
-faults lists the names. Without a NAME, all faults are cleared except the link settings, such as latency and loss.
-To clear those, name them explicitly. After an injected setting, the one with which the network was started
-applies again.
+Clear faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip heal all undoes
+everything that gossip fault has done. Without an argument, the link settings, such as latency and loss, stay.
+To clear a single fault, give its name or its text, as gossip faults lists them.
+
+When an injected link setting is cleared, the value with which the network was started applies again. That value is
+cleared only by its name.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
+		Example: "  gossip heal all\n  gossip heal crash 3\n  gossip heal partition slow-2\n  gossip heal latency loss",
 		Args:    cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, names []string) error {
 			c.process.OnClosedPipe(nodecmd.PipeWaits) // finish healing even if nobody reads the output
@@ -38,15 +40,18 @@ applies again.
 			release := holdSignals() // the change must not be left incomplete
 			defer release()
 			healed, err := network.Heal(cmd.Context(), names...)
-			if healed == nil && err == nil {
-				c.informUnlessJSON("%s", nothingHealed(network.Record().Faults))
-			}
 			printErr := c.print(newFaultsResult(network.Record(), healed...))
 			c.noteUncovered(network.Record(), healed)
+			if err == nil && (len(names) == 0 || healed == nil) {
+				c.reportRemaining(network.Record().Faults, healed)
+			}
 			c.noteDeadWithoutFault(network)
 			return errors.Join(err, printErr)
 		},
 	}
+	cmd.ValidArgsFunction = c.completeHeal
+	markSignedArgument(cmd, 1)
+	return cmd
 }
 
 // noteDeadWithoutFault names the dead nodes that heal does not restart, such as after kill -9.
@@ -67,21 +72,24 @@ func (c *cli) noteDeadWithoutFault(network *cluster.Network) {
 	}
 }
 
-// nothingHealed explains why a plain "gossip heal", without names, has cleared nothing. That command clears all faults
-// except link settings, so active holds only link settings.
-func nothingHealed(active []record.Fault) string {
-	if len(active) == 0 {
-		return "nothing to heal: no faults are active"
+// reportRemaining names the injected link settings that heal has left active, or says why it has cleared nothing.
+func (c *cli) reportRemaining(active, healed []record.Fault) {
+	injected := slices.DeleteFunc(slices.Clone(active), func(f record.Fault) bool { return !f.IsInjected() })
+	switch {
+	case len(injected) > 0:
+		c.noteUnlessJSON("still active: %s", quotedFaults(injected))
+		c.informUnlessJSON("hint: to clear link settings too:\nhint: gossip heal %s", cluster.AllFaults)
+	case healed == nil && len(active) > 0:
+		c.informUnlessJSON("nothing to heal: the network was started with %s", quotedFaults(active))
+	case healed == nil:
+		c.informUnlessJSON("nothing to heal: no faults are active")
 	}
-	names := faultNames(active)
-	return fmt.Sprintf("nothing was cleared; still active: %s\n"+
-		"hint: link settings are cleared only by name: gossip heal %s",
-		text.And(names), strings.Join(names, " "))
 }
 
-func faultNames(faults []record.Fault) (names []string) {
+func quotedFaults(faults []record.Fault) string {
+	var texts []string
 	for _, f := range faults {
-		names = append(names, f.Name)
+		texts = append(texts, f.Quoted())
 	}
-	return names
+	return text.And(texts)
 }

@@ -189,6 +189,7 @@ func (r listNodesResult) writeTable(p text.Page) error {
 	}
 	addRow("NODE", "NAME", hostTitle, "ADDRESS", "PID", "STATE", r.contentTitle(), "MEMORY", "UPTIME", "PEERS")
 
+	needsLegend := false
 	for _, n := range r.Nodes {
 		memory, uptime, peers := "-", "-", "-"
 		if n.PSSBytes > 0 {
@@ -197,11 +198,17 @@ func (r listNodesResult) writeTable(p text.Page) error {
 		if n.State == cluster.NodeRunning {
 			uptime = shortDuration(n.Uptime)
 			peers = n.peerText()
+			needsLegend = needsLegend || strings.Contains(peers, downMark)
 		}
 		addRow(p.Number(n.ID), p.NodeLabel(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), n.stateText(),
 			r.contentText(n), memory, uptime, peers)
 	}
-	return t.Write(p)
+
+	err := t.Write(p)
+	if needsLegend {
+		p.Printf("\nA %q marks a peer to which the link is down.\n", downMark)
+	}
+	return err
 }
 
 // contentTitle returns the title of the column that shows what each node holds, which depends on the protocol.
@@ -302,7 +309,10 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
 }
 
-// peerText lists the peers of a node, or counts them if they are many. A "!" marks a peer whose link is down.
+// downMark follows a peer whose link is down.
+const downMark = "!"
+
+// peerText lists the peers of a node, or counts them if they are many.
 func (n nodeResult) peerText() string {
 	const maxListed = 6
 	if len(n.Peers) > maxListed {
@@ -313,7 +323,7 @@ func (n nodeResult) peerText() string {
 	for _, id := range n.Peers {
 		word := strconv.Itoa(id)
 		if slices.Contains(n.Down, id) {
-			word += "!"
+			word += downMark
 		}
 		words = append(words, word)
 	}

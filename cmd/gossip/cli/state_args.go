@@ -4,6 +4,7 @@ import (
 	"context"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -87,7 +88,8 @@ func (c *cli) noteIncomplete(node int, incomplete bool) {
 }
 
 // allowNegative lets a command take a negative number such as -3 without a -- before it, if the command has called
-// markSignedArgument. It puts a space before the number, so that the flag parser does not mistake it for a flag.
+// markSignedArgument. It puts a space before the number, so that the flag parser does not mistake it for a flag. It
+// does the same for the arrow of a fault.
 func allowNegative(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
 	index, ok := signedArgument(cmd)
@@ -95,7 +97,7 @@ func allowNegative(root *cobra.Command, args []string) []string {
 		return args
 	}
 
-	negative := regexp.MustCompile(`^-[\d.]`)
+	negative := regexp.MustCompile(`^-[\d.>]`)
 	firstArgument := slices.Index(args, cmd.Name()) + 1
 	earliest := firstArgument + index // flags may push the signed argument further to the right
 	args = slices.Clone(args)
@@ -103,7 +105,10 @@ func allowNegative(root *cobra.Command, args []string) []string {
 		if slices.Contains(args[:i], "--") { // after --, the parser looks for no more flags
 			break
 		}
-		if negative.MatchString(args[i]) {
+		name, followsFlag := strings.CutPrefix(args[i-1], "--")
+		flag := cmd.Flag(name)
+		isFlagValue := followsFlag && flag != nil && flag.NoOptDefVal == ""
+		if negative.MatchString(args[i]) && !isFlagValue {
 			args[i] = " " + args[i]
 		}
 	}

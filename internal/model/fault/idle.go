@@ -19,6 +19,7 @@ const (
 	NeutralAmount Idleness = noEffect + `the value after "by" changes nothing`
 	NoneDown      Idleness = noEffect + "none of its nodes is down"
 	AlreadyDown   Idleness = noEffect + "its nodes are down already"
+	Removed       Idleness = noEffect + "its nodes have been removed from the network"
 	NoneLive      Idleness = noEffect + "its nodes are down or have not joined yet"
 	NoneToDraw    Idleness = noEffect + "too few nodes are left to draw one"
 	EmptySide     Idleness = noEffect + "no node is left for one of its sides"

@@ -34,6 +34,9 @@ type Nodes struct {
 	spelled string // the Ranges written with the names of the nodes; if it is "", String writes the IDs
 }
 
+// Targets returns the fault's choices of nodes: a single one, the two sides of an arrow, or groups.
+func (f Fault) Targets() []Nodes { return slices.Clone(f.targets) }
+
 // Range is the IDs from First to Last, inclusive.
 type Range struct{ First, Last int }
 
