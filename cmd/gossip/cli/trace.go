@@ -2,12 +2,16 @@ package cli
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/cluster"
 	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
 )
@@ -15,11 +19,11 @@ import (
 func newTraceCommand(c *cli) *cobra.Command {
 	var duplicates bool
 	cmd := &cobra.Command{
-		Use:   "trace MESSAGE [-o tree | json | dot]",
+		Use:   "trace [MESSAGE] [-o tree | json | dot]",
 		Short: "Show how a message spread through the network",
 		Long: `
 Show how a message spread: a tree of which node received it from which peer and when, followed by a summary.
-MESSAGE is the message's ID, or its text if no other message has the same text.
+MESSAGE is the message's ID, or its text if no other message has the same text. The default is the newest message.
 
 The summary includes these metrics:
 
@@ -48,12 +52,15 @@ accepted the message, "time" and "time_ns" are the milliseconds and nanoseconds 
 at the origin. If the nodes have names from a graph file, "node_names" has them by ID.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
-		Example: `  gossip trace "Hello World"
+		Example: `  gossip trace
+  gossip trace "Hello World"
   gossip trace "Hello World_1795401784123456001" -o json | jq .coverage
   gossip trace "Hello World" -o dot | dot -Tsvg > trace.svg`,
-		Args: wants("a message ID or text"),
+		Args: wants("[a message ID or text]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
+			case len(args) == 0:
+				return runTrace(cmd.Context(), c, "", duplicates)
 			case args[0] == "":
 				return problem.Usagef("the message ID or text cannot be empty").
 					WithHint("gossip get-messages NODE lists a node's messages")
@@ -72,13 +79,16 @@ at the origin. If the nodes have names from a graph file, "node_names" has them 
 	return cmd
 }
 
-// runTrace prints how a message spread. message is its ID or its text.
+// runTrace prints how a message spread. message is its ID or its text, or "" for the newest message.
 func runTrace(ctx context.Context, c *cli, message string, duplicates bool) error {
 	network, err := c.open()
 	if err != nil {
 		return err
 	}
 	traced, err := observe.Trace(ctx, network, message)
+	if message == "" && errors.Is(err, problem.NoSuchNode) {
+		return noMessageError(network)
+	}
 	if err != nil {
 		return err
 	}
@@ -99,5 +109,21 @@ func runTrace(ctx context.Context, c *cli, message string, duplicates bool) erro
 	}
 
 	c.printNotes(traced.Notes())
+	return err
+}
+
+// noMessageError is the error for a network in which no responding node has a message.
+func noMessageError(network *cluster.Network) error {
+	err := &problem.Error{Kind: problem.NoSuchNode, Text: "there is no message to trace"}
+	rec := network.Record()
+	if protocol := rec.ProtocolInfo(); !protocol.SpreadsMessages() {
+		return err.WithHint("protocol " + protocol.Name + " spreads no messages")
+	}
+
+	for _, id := range rec.IDs() {
+		if network.Alive(id) && !rec.InFault(fault.Pause, id) {
+			return err.WithHint(fmt.Sprintf("send one first:\ngossip send-message %d hello", id))
+		}
+	}
 	return err
 }
