@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
@@ -36,7 +37,7 @@ has no value, the exit code is 1.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",
-		Args:    wants("[a key]"),
+		Args:    hintAtNodeCommand("get-messages", wants("[a key]")),
 	}
 
 	node := c.addNodeFlag(cmd)
@@ -62,10 +63,7 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		return err
 	}
 
-	fetch := func(from *client.Client, ctx context.Context) (*client.Reply, error) {
-		return from.FetchValues(ctx, key)
-	}
-	reply, err := observe.Ask(ctx, network, id, fetch)
+	reply, err := fetchValues(ctx, network, id, key)
 	if err != nil {
 		return err
 	}
@@ -74,6 +72,9 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 	switch {
 	case key != "":
 		err = c.printKey(ctx, reply, key)
+		if command := nodeCommandForRead(network.Record(), key); command != "" && problem.HintOf(err) == noKeyHint {
+			err = problem.WithHint(err, "get reads a key of the shared state; if you meant a node:\n"+command)
+		}
 	case c.wantsJSON():
 		err = c.printKeysAsJSON(ctx, reply)
 	default:
@@ -87,6 +88,13 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		c.noteIncomplete(id, reply.Incomplete)
 	}
 	return err
+}
+
+// fetchValues asks a node for the value of a key, or for all values if key is empty. The caller closes the reply.
+func fetchValues(ctx context.Context, network *cluster.Network, id int, key string) (*client.Reply, error) {
+	return observe.Ask(ctx, network, id, func(from *client.Client, ctx context.Context) (*client.Reply, error) {
+		return from.FetchValues(ctx, key)
+	})
 }
 
 // printKey prints the value in a reply to a request for one key. It fails if the reply has no value.
@@ -120,10 +128,12 @@ func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) err
 	return nil
 }
 
+const noKeyHint = "the key was never written, was deleted, or has not reached this node yet; gossip get lists all keys"
+
 func errNoKey(reply *client.Reply, key string) error {
 	err := &problem.Error{
 		Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
-		Hint: "the key was never written, was deleted, or has not reached this node yet; gossip get lists all keys",
+		Hint: noKeyHint,
 	}
 	if !reply.Incomplete {
 		return err

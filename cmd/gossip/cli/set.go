@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"slices"
 
@@ -52,7 +53,7 @@ this node has seen are deleted permanently. An earlier write that has not reache
 deleted, provided that it arrives before the tombstone expires (see start-network --grace). Of a counter, only
 the additions after the deletion remain.`,
 		Example: "  gossip delete color",
-		Args:    wants("a key"),
+		Args:    hintAtNodeCommand("remove-node", wants("a key")),
 	})
 }
 
@@ -64,7 +65,7 @@ func newAddCommand(c *cli) *cobra.Command {
 Add an integer, which may be negative, to a counter in the shared state. Concurrent additions at different
 nodes are all counted.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
-		Args:    wants("a key", "an amount"),
+		Args:    hintAtNodeCommand("add-node", wants("a key", "an amount")),
 	})
 	markSignedArgument(cmd, 1)
 	return cmd
@@ -126,6 +127,7 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 		return err
 	}
 
+	needsNote := !c.wantsJSON() && mayMeanNode(ctx, network, id, w.Key) // the write would hide whether the key exists
 	write := func(to *client.Client, ctx context.Context) (wire.WriteReply, error) {
 		return to.Write(ctx, []crdt.Write{w})
 	}
@@ -133,7 +135,12 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 	if err != nil {
 		return err
 	}
-	return c.printWritten(network, reply)
+
+	err = c.printWritten(network, writeResult{WriteReply: reply, single: w})
+	if needsNote {
+		c.noteKeyIsNoNode(network.Record(), w)
+	}
+	return err
 }
 
 // runSetLines sends each line of standard input as a write, for "set -".
@@ -171,18 +178,28 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 	if err != nil {
 		return err
 	}
-	return c.printWritten(network, w.result)
+	return c.printWritten(network, writeResult{WriteReply: w.result})
 }
 
-type writeResult wire.WriteReply
+type writeResult struct {
+	wire.WriteReply
+	single crdt.Write // the write from the command line; zero for writes from standard input
+}
 
-func (c *cli) printWritten(network *cluster.Network, reply wire.WriteReply) error {
-	c.noteIncomplete(reply.Node, reply.Incomplete)
-	c.noteHolders(network.Record(), reply.Node, reply.Holders, "the write")
-	return c.print(writeResult(reply), network.Record())
+func (c *cli) printWritten(network *cluster.Network, result writeResult) error {
+	c.noteIncomplete(result.Node, result.Incomplete)
+	c.noteHolders(network.Record(), result.Node, result.Holders, "the write")
+	return c.print(result, network.Record())
 }
 
 func (r writeResult) WriteText(p text.Page) error {
-	p.Printf("%s accepted by %s\n", text.Count(r.Writes, "write"), p.FullName(r.Node))
+	subject := fmt.Sprintf("Write to key %q", r.single.Key)
+	if r.single.Key == "" {
+		subject = text.Count(r.Writes, "write")
+	} else if r.single.Op == crdt.Delete {
+		subject = fmt.Sprintf("Deletion of key %q", r.single.Key)
+	}
+
+	p.Printf("%s accepted by %s\n", subject, p.FullName(r.Node))
 	return nil
 }
