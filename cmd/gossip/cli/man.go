@@ -65,22 +65,60 @@ func manPage(name string, cmd *cobra.Command) string {
 		text += "\n" + cmd.UsageString()
 	}
 
-	// A heading is in capitals, or it is a few words and a colon. In roff, .SH begins a section, and .nf keeps the line
-	// breaks of the text that follows.
-	heading := regexp.MustCompile(`(?m)^([A-Z][A-Z ]+|[A-Z]\w*( \w+){0,2}:)$`)
-	text = heading.ReplaceAllStringFunc(roff(text), func(line string) string {
-		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
-	})
-
+	text = manBody(roff(text))
 	return fmt.Sprintf(`.TH %s 1 "" "gossip %s" "gossip manual"
+.nh
+.ad l
 %s.SH NAME
 %s \- %s
 .SH DESCRIPTION
-.nf
-%s
-.SH SEE ALSO
+%s.SH SEE ALSO
+.in 2n
 gossip(1), gossip\-exit\-codes(1)
 `, roff(strings.ToUpper(name)), version.Number, roffFallbacks(text), roff(name), roff(cmd.Short), text)
+}
+
+// The roff requests that begin the two kinds of text. The help has laid out its tables and examples for 80 columns,
+// with their own indentation of 2, so they get no margin. Prose is filled, and indented to match them.
+const (
+	manProse    = ".fi\n.in 2n\n"
+	manVerbatim = ".nf\n.in 0\n"
+)
+
+// manBody adds the requests for sections, prose and verbatim lines to an escaped help text.
+func manBody(help string) string {
+	heading := regexp.MustCompile(`^([A-Z][A-Z ]+|[A-Z]\w*( \w+){0,2}:)$`) // capitals, or a few words and a colon
+
+	var body strings.Builder
+	current := ""       // the requests that are in force; "" at the beginning of a section
+	followsGap := false // the previous line was empty
+	for line := range strings.SplitSeq(help, "\n") {
+		if line == "" {
+			followsGap = true
+			continue
+		}
+		if heading.MatchString(line) {
+			body.WriteString(".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n")
+			current = ""
+			continue
+		}
+
+		if followsGap && current != "" {
+			body.WriteString(".sp\n")
+		}
+		followsGap = false
+
+		wanted := manProse
+		if strings.HasPrefix(line, " ") {
+			wanted = manVerbatim
+		}
+		if wanted != current {
+			body.WriteString(wanted)
+			current = wanted
+		}
+		body.WriteString(line + "\n")
+	}
+	return body.String()
 }
 
 // roffFallbacks returns roff requests (commands) that define ASCII replacements for special characters, which some
