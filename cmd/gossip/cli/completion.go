@@ -31,7 +31,8 @@ func newCompletionCommand(c *cli) *cobra.Command {
 		Short: "Print the completion script for a shell",
 		Long: `
 Print a shell completion script for gossip. It completes commands, flags, network names, node IDs and
-names, and topologies. To enable it, run the line for your shell:
+names, topologies, parameters and faults, and continues a list after a comma. Bash needs the package
+bash-completion. To enable it, run the line for your shell:
 
   bash        source <(gossip completion bash)
   zsh         gossip completion zsh > "${fpath[1]}/_gossip"
@@ -46,7 +47,7 @@ names, and topologies. To enable it, run the line for your shell:
 			const withDescriptions = true
 			root, shell := cmd.Root(), args[0]
 			generators := map[string]func(io.Writer) error{
-				"bash":       func(w io.Writer) error { return root.GenBashCompletionV2(w, withDescriptions) },
+				"bash":       func(w io.Writer) error { return writeBashCompletion(w, root, withDescriptions) },
 				"zsh":        root.GenZshCompletion,
 				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, withDescriptions) },
 				"powershell": root.GenPowerShellCompletionWithDesc,
@@ -95,9 +96,13 @@ func completeFiles(endings ...string) completer {
 	return cobra.FixedCompletions(endings, cobra.ShellCompDirectiveFilterFileExt)
 }
 
-// registerCompletions sets the completers of flags, by the names of the flags.
+// registerCompletions sets the completers of flags, by the names of the flags. If a flag takes a list, its completer
+// needs to offer only one item.
 func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
 	for name, complete := range flags {
+		if takesList(cmd.Flags().Lookup(name)) {
+			complete = completeList(complete)
+		}
 		if err := cmd.RegisterFlagCompletionFunc(name, complete); err != nil {
 			panic("gossip: " + err.Error()) // the command has no such flag
 		}

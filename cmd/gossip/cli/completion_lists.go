@@ -1,0 +1,68 @@
+package cli
+
+import (
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/internal/model/settings"
+)
+
+// takesList reports whether the value of a flag is a comma-separated list. The flag may be nil.
+func takesList(f *pflag.Flag) bool {
+	if f == nil {
+		return false
+	}
+
+	switch value := f.Value.(type) {
+	case *settings.Flag:
+		return value.IsList()
+	case *distinctValue, pflag.SliceValue:
+		return f.Value.Type() != "stringArray" // such a flag is repeated, and does not split at commas
+	}
+	return f.Value.Type() == "names"
+}
+
+// sweepsLists reports whether a command takes lists of protocols, topologies and values of parameters.
+func sweepsLists(cmd *cobra.Command) bool { return takesList(cmd.Flags().Lookup("protocol")) }
+
+// completeList turns the completer of one item into that of a comma-separated list.
+func completeList(item completer) completer {
+	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		listed := listBefore(word)
+		offers, directive := item(cmd, args, word[len(listed):])
+		return continueList(listed, offers), directive
+	}
+}
+
+// continueList puts listed, a result of listBefore, before each offer. It omits the items that are listed already.
+func continueList(listed string, offers []cobra.Completion) (continued []cobra.Completion) {
+	items := strings.Split(listed, ",")
+	for _, offer := range offers {
+		item, _, _ := strings.Cut(offer, "\t") // a description may follow
+		if !slices.Contains(items, item) {
+			continued = append(continued, listed+offer)
+		}
+	}
+	return continued
+}
+
+// writeBashCompletion writes cobra's script for bash, corrected for lists. That script escapes each offer with
+// printf %q, which turns a comma into "\,". An offer would then never match a list that the user has begun.
+func writeBashCompletion(w io.Writer, root *cobra.Command, withDescriptions bool) error {
+	var script strings.Builder
+	if err := root.GenBashCompletionV2(&script, withDescriptions); err != nil {
+		return err
+	}
+
+	const afterMatching = `_handle_special_char "$cur" =`
+	withPlainCommas := strings.NewReplacer(
+		`[[ $comp == "$cur"* ]]`, `[[ ${comp//\\,/,} == "${cur//\\,/,}"* ]]`,
+		afterMatching, afterMatching+"\n"+`    COMPREPLY=("${COMPREPLY[@]//\\,/,}")`,
+	)
+	_, err := withPlainCommas.WriteString(w, script.String())
+	return err
+}
