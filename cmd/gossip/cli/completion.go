@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -142,18 +141,4 @@ func prepareCompletion(root *cobra.Command, args []string) {
 			}
 		})
 	}
-}
-
-// distinctValue wraps the value of a flag, and passes each distinct text on to it only once.
-type distinctValue struct {
-	pflag.Value
-	seen []string
-}
-
-func (v *distinctValue) Set(arg string) error {
-	if slices.Contains(v.seen, arg) {
-		return nil
-	}
-	v.seen = append(v.seen, arg)
-	return v.Value.Set(arg)
 }

@@ -30,13 +30,16 @@ func takesList(f *pflag.Flag) bool {
 func sweepsLists(cmd *cobra.Command) bool { return takesList(cmd.Flags().Lookup("protocol")) }
 
 // completeList turns the completer of one item into that of a comma-separated list.
-func completeList(item completer) completer {
+func completeList(item cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		listed := listBefore(word)
 		offers, directive := item(cmd, args, word[len(listed):])
 		return continueList(listed, offers), directive
 	}
 }
+
+// listBefore returns a comma-separated list up to its last comma, that is, without the item that is being typed.
+func listBefore(word string) string { return word[:strings.LastIndexByte(word, ',')+1] }
 
 // continueList puts listed, a result of listBefore, before each offer. It omits the items that are listed already.
 func continueList(listed string, offers []cobra.Completion) (continued []cobra.Completion) {
@@ -65,4 +68,18 @@ func writeBashCompletion(w io.Writer, root *cobra.Command, withDescriptions bool
 	)
 	_, err := withPlainCommas.WriteString(w, script.String())
 	return err
+}
+
+// distinctValue wraps the value of a flag, and passes each distinct text on to it only once.
+type distinctValue struct {
+	pflag.Value
+	seen []string
+}
+
+func (v *distinctValue) Set(arg string) error {
+	if slices.Contains(v.seen, arg) {
+		return nil
+	}
+	v.seen = append(v.seen, arg)
+	return v.Value.Set(arg)
 }

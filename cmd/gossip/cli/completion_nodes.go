@@ -32,9 +32,6 @@ func (c *cli) completeNodeList(_ *cobra.Command, _ []string, word string) (
 	return c.nodesExcept(strings.Split(listed, ","), listed), nodesDirective | cobra.ShellCompDirectiveNoSpace
 }
 
-// listBefore returns a comma-separated list up to its last comma, that is, without the item that is being typed.
-func listBefore(word string) string { return word[:strings.LastIndexByte(word, ',')+1] }
-
 // nodesExcept offers the IDs and then the names of all nodes, except the nodes in excluded, which holds IDs or names as
 // the user typed them. Each offer begins with prefix. It reads only the recorded state, and contacts no node.
 func (c *cli) nodesExcept(excluded []string, prefix string) (offers []cobra.Completion) {

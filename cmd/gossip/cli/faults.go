@@ -19,13 +19,6 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// faultOptions are the flags of fault.
-type faultOptions struct {
-	links  *settings.Given // the flags for link settings, such as --latency
-	length time.Duration   // the value of --for
-	seed   flags.Seed
-}
-
 func newFaultCommand(c *cli) *cobra.Command {
 	opts := faultOptions{seed: flags.Seed{Value: rand.Uint64N(randomSeedLimit)}}
 	cmd := &cobra.Command{

@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -13,10 +14,18 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
 
 // This file reads the arguments of gossip fault.
+
+// faultOptions are the flags of fault.
+type faultOptions struct {
+	links  *settings.Given // the flags for link settings, such as --latency
+	length time.Duration   // the value of --for
+	seed   flags.Seed
+}
 
 // parse checks the arguments and flags, and returns a plan with the fault. The plan is nil if only link settings were
 // given.

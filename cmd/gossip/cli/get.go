@@ -8,10 +8,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
-	"gossip/internal/live/observe"
 	"gossip/internal/real/client"
 )
 
@@ -88,13 +86,6 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		c.noteIncomplete(id, reply.Incomplete)
 	}
 	return err
-}
-
-// fetchValues asks a node for the value of a key, or for all values if key is empty. The caller closes the reply.
-func fetchValues(ctx context.Context, network *cluster.Network, id int, key string) (*client.Reply, error) {
-	return observe.Ask(ctx, network, id, func(from *client.Client, ctx context.Context) (*client.Reply, error) {
-		return from.FetchValues(ctx, key)
-	})
 }
 
 // printKey prints the value in a reply to a request for one key. It fails if the reply has no value.

@@ -114,3 +114,10 @@ func allowNegative(root *cobra.Command, args []string) []string {
 	}
 	return args
 }
+
+// fetchValues asks a node for the value of a key, or for all values if key is empty. The caller closes the reply.
+func fetchValues(ctx context.Context, network *cluster.Network, id int, key string) (*client.Reply, error) {
+	return observe.Ask(ctx, network, id, func(from *client.Client, ctx context.Context) (*client.Reply, error) {
+		return from.FetchValues(ctx, key)
+	})
+}
