@@ -32,7 +32,7 @@ func ExampleParamError() {
 		fmt.Println(bad.Hint())
 	}
 	// Output:
-	// random: degree 3: nodes times degree must be even, because an edge has two ends, and 9 x 3 = 27 is odd
+	// random-regular: degree 3: nodes times degree must be even, because an edge has two ends, and 9 x 3 = 27 is odd
 	// use degree 2 or 4, or a network of 8 or 10 nodes
 }
 

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -17,6 +18,8 @@ type Kind struct {
 	Params  []Param // the parameters, of which at most one is positional
 	Random  bool    // the graph depends on the seed
 
+	// usualName is the spelling of UsualName, if that differs from Name.
+	usualName string
 	// aliases are other names of the same graph. Lookup accepts them.
 	aliases []string
 	// related are ambiguous names, which may mean this graph or another. Lookup rejects them, but its error suggests
@@ -122,6 +125,13 @@ func Lookup(name string) (Kind, error) {
 	return Kind{}, &UnknownKindError{Name: name, Nearest: nearestKind(kinds, name)}
 }
 
+// UsualName returns the name that messages use for a kind, such as random-regular for [Random]. [Lookup] accepts it,
+// but specs and results have [Kind.Name]. An unknown name is returned unchanged.
+func UsualName(name string) string {
+	kind, _ := Lookup(name)
+	return cmp.Or(kind.usualName, kind.Name, name)
+}
+
 // An UnknownKindError says that there is no kind with the given name.
 type UnknownKindError struct {
 	Name    string
@@ -133,11 +143,11 @@ func (e *UnknownKindError) Error() string { return fmt.Sprintf("there is no topo
 // Hint names the kind that was probably meant, or else lists all kinds.
 func (e *UnknownKindError) Hint() string {
 	if e.Nearest != "" {
-		return fmt.Sprintf("did you mean %q?", e.Nearest)
+		return fmt.Sprintf("did you mean %q?", UsualName(e.Nearest))
 	}
 	var names []string
 	for _, k := range Kinds() {
-		names = append(names, k.Name)
+		names = append(names, UsualName(k.Name))
 	}
 	return "the topologies are " + strings.Join(names, ", ")
 }
@@ -175,7 +185,7 @@ func refuseArgument(hint, format string, args ...any) error {
 	return &hintedError{fmt.Errorf(format, args...), hint}
 }
 
-// Synopsis returns how the kind is written on a command line, such as "random [degree]".
+// Synopsis returns how the kind is written on a command line, such as "random-regular [degree]".
 func (k Kind) Synopsis() string {
 	for _, param := range k.Params {
 		if !param.Positional() {
@@ -185,7 +195,7 @@ func (k Kind) Synopsis() string {
 		if isRequired {
 			return k.Name + " " + strings.ToUpper(withSpaces(param.Name))
 		}
-		return k.Name + " [" + withSpaces(param.Name) + "]"
+		return UsualName(k.Name) + " [" + withSpaces(param.Name) + "]"
 	}
 	return k.Name
 }
@@ -205,7 +215,7 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 	}
 	if len(args) > 2 {
 		return refuseArgument("write "+kind.Synopsis(),
-			"topology %s takes one argument, but also got %q", kind.Name, args[2])
+			"topology %s takes one argument, but also got %q", UsualName(kind.Name), args[2])
 	}
 
 	param := kind.Params[i]
@@ -217,7 +227,7 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 	value, err := param.Parse(args[1])
 	if err != nil {
 		hint := fmt.Sprintf("%s: %s, %s", withSpaces(param.Name), param.Doc, param.Bounds)
-		return refuseArgument(hint, "%s: %w", kind.Name, err)
+		return refuseArgument(hint, "%s: %w", UsualName(kind.Name), err)
 	}
 	s.Values[param.Name] = value
 	return nil
@@ -247,9 +257,9 @@ func (k Kind) CheckFlag(name, flag string) error {
 	var others []string
 	for _, other := range Kinds() {
 		if hasParam(other) {
-			others = append(others, other.Name)
+			others = append(others, UsualName(other.Name))
 		}
 	}
 	hint := fmt.Sprintf("omit --%s, or choose the topology %s", flag, strings.Join(others, " or "))
-	return refuseArgument(hint, "topology %s has no %s", k.Name, withSpaces(name))
+	return refuseArgument(hint, "topology %s has no %s", UsualName(k.Name), withSpaces(name))
 }

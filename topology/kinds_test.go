@@ -63,12 +63,12 @@ func TestLookup(t *testing.T) {
 	}
 	tests := map[string]struct{ name, hint string }{
 		"misspelled":            {"cirular", `did you mean "circular"?`},
-		"two errors":            {"poverlow", `did you mean "powerlaw"?`},
+		"two errors":            {"poverlow", `did you mean "power-law"?`},
 		"upper case":            {"File", `did you mean "file"?`},
 		"known elsewhere":       {"preferential", `did you mean "barabasi-albert"?`},
 		"elsewhere, misspelled": {"watts-strogats", `did you mean "smallworld"?`},
 		"unknown": {"butterfly",
-			"the topologies are circular, random, powerlaw, turan, line, full,"},
+			"the topologies are circular, random-regular, power-law, turan, line, full,"},
 		"empty": {"", "the topologies are circular,"},
 	}
 	for name, test := range tests {

@@ -31,7 +31,9 @@ type ParamError struct {
 	fixes     []change // the changes that may fix the spec, the nearest first
 }
 
-func (e *ParamError) Error() string { return fmt.Sprintf("%s: %s: %s", e.Kind, e.subject, e.Bound) }
+func (e *ParamError) Error() string {
+	return fmt.Sprintf("%s: %s: %s", UsualName(e.Kind), e.subject, e.Bound)
+}
 
 // Hint names the nearest values that work, below and above the given value. Any one of these alternatives makes the
 // spec valid.

@@ -48,8 +48,9 @@ func powerLawKind() Kind {
 			max:        MaxNodes - 1,
 			defaultFor: constant(3),
 		}},
-		Random:  true,
-		aliases: []string{"scale-free", "holme-kim", "powerlaw-cluster"},
+		Random:    true,
+		usualName: "power-law",
+		aliases:   []string{"scale-free", "holme-kim", "powerlaw-cluster"},
 		check: func(s Spec) *ParamError {
 			if m := s.int("edges"); m >= s.N {
 				return refuse("edges", fmt.Sprintf("must be below the number of nodes, %d", s.N),

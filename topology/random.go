@@ -45,11 +45,12 @@ func randomKind() Kind {
 			max:        MaxNodes - 1,
 			defaultFor: defaultDegree,
 		}},
-		Random:   true,
-		aliases:  []string{"regular", "random-regular", "k-regular"},
-		check:    checkRandom,
-		edges:    randomEdges,
-		generate: generateRandom,
+		Random:    true,
+		usualName: "random-regular",
+		aliases:   []string{"regular", "random-regular", "k-regular"},
+		check:     checkRandom,
+		edges:     randomEdges,
+		generate:  generateRandom,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
 			higherDegree := min(s.float("degree")+2, float64(s.N-1)) // a step of 2 keeps n·d even
 			return refuse("degree", fmt.Sprintf("none of %d attempts gave a connected graph", attempts),

@@ -69,14 +69,14 @@ func TestBounds(t *testing.T) {
 		"foreign parameter": {Spec{Kind: Line, N: 5, Values: values("degree", 3)},
 			"line: degree 3: line has no such parameter", "use no degree"},
 		"not a number": {Spec{Kind: Random, N: 16, Values: values("degree", math.NaN())},
-			"random: degree NaN: must be a number", "use the default degree"},
+			"random-regular: degree NaN: must be a number", "use the default degree"},
 		"no probability": {Spec{Kind: SmallWorld, N: 16, Values: values("rewire_probability", math.NaN())},
 			"smallworld: rewire probability NaN: must be a number",
 			"use rewire probability 0, or the default rewire probability"},
 		"infinite": {Spec{Kind: Random, N: 16, Values: values("degree", math.Inf(1))},
-			"random: degree +Inf: must be at most 9999999", "use degree 15"},
+			"random-regular: degree +Inf: must be at most 9999999", "use degree 15"},
 		"fraction": {Spec{Kind: Random, N: 16, Values: values("degree", 2.5)},
-			"random: degree 2.5: must be a whole number", "use degree 2 or 3"},
+			"random-regular: degree 2.5: must be a whole number", "use degree 2 or 3"},
 
 		"ring of 1": {Spec{Kind: Circular, N: 1}, "circular: 1 node: a ring needs at least 3 nodes",
 			"use 3 nodes"},
@@ -86,24 +86,25 @@ func TestBounds(t *testing.T) {
 		"odd stubs": {Spec{Kind: Random, N: 9, Values: values("degree", 5)}, "9 x 5 = 45 is odd",
 			"use degree 4 or 6, or a network of 8 or 10 nodes"},
 		"degree n": {Spec{Kind: Random, N: 16, Values: values("degree", 16)},
-			"random: degree 16: must be below the number of nodes, 16", "use degree 15, or a network of 17 nodes"},
+			"random-regular: degree 16: must be below the number of nodes, 16",
+			"use degree 15, or a network of 17 nodes"},
 		"degree 3 with 3 nodes": {Spec{Kind: Random, N: 3, Values: values("degree", 3)},
-			"random: degree 3: must be below the number of nodes, 3",
+			"random-regular: degree 3: must be below the number of nodes, 3",
 			"use degree 2, or a network of 4 nodes"},
 		"negative degree": {Spec{Kind: Random, N: 16, Values: values("degree", -3)},
-			"random: degree -3: must be at least 0", "use degree 2"},
+			"random-regular: degree -3: must be at least 0", "use degree 2"},
 		"degree 0": {Spec{Kind: Random, N: 16, Values: values("degree", 0)},
-			"random: degree 0: works only for a network of 1 node", "use degree 2, or a network of 1 node"},
+			"random-regular: degree 0: works only for a network of 1 node", "use degree 2, or a network of 1 node"},
 		"degree 1": {Spec{Kind: Random, N: 16, Values: values("degree", 1)},
 			"only for 2 nodes; more would form disconnected pairs", "use degree 2, or a network of 2 nodes"},
 		"degree 1 of 9": {Spec{Kind: Random, N: 9, Values: values("degree", 1)}, "disconnected pairs",
 			"use degree 2, or a network of 2 nodes"},
 
 		"edges n": {Spec{Kind: PowerLaw, N: 3},
-			"powerlaw: edges 3 (the default): must be below the number of nodes, 3",
+			"power-law: edges 3 (the default): must be below the number of nodes, 3",
 			"use edges 2, or a network of 4 nodes"},
 		"edges 0": {Spec{Kind: PowerLaw, N: 9, Values: values("edges", 0)},
-			"powerlaw: edges 0: must be at least 1", "use edges 1"},
+			"power-law: edges 0: must be at least 1", "use edges 1"},
 		"r > n": {Spec{Kind: Turan, N: 16, Values: values("partitions", 20)},
 			"turan: partitions 20: must be at most the number of nodes, 16",
 			"use partitions 16, or a network of 20 nodes"},
@@ -283,7 +284,7 @@ func TestLuckless(t *testing.T) {
 	resolved, err := s.Resolved()
 	require.NoError(t, err)
 	bad = k.whyDisconnected(resolved, 1000).complete(s, k)
-	assert.EqualError(t, bad, "random: degree 3 (the default): none of 1000 attempts gave a connected graph")
+	assert.EqualError(t, bad, "random-regular: degree 3 (the default): none of 1000 attempts gave a connected graph")
 	assert.Equal(t, "use degree 5", bad.Hint())
 
 	s = Spec{Kind: Erdos, N: 8, Values: values("edge_probability", 0.26)}

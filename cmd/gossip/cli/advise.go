@@ -124,7 +124,7 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 	fs.BoolVar(&o.theory, "theory", false,
 		"print only the predictions and their formulas; run no simulations")
 	registerCompletions(cmd, map[string]completer{
-		"topology": completeWords(topology.Random, topology.Full),
+		"topology": completeWords(topology.UsualName(topology.Random), topology.Full),
 		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
 	})
 	o.membership.addFlags(cmd)

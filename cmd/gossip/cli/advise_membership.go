@@ -69,12 +69,13 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 }
 
 // completeAdviceParams offers NAME= for each parameter of the failure detection. It offers no values.
-func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func completeAdviceParams(cmd *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
 	if !strings.Contains(word, "=") {
 		for _, name := range tuning.Params() {
 			words = append(words, name+"=")
 		}
+		words = append(words, offerOtherNames(cmd, tuning.Membership(), word)...)
 	}
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }

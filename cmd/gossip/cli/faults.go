@@ -17,6 +17,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
+	"gossip/topology"
 )
 
 func newFaultCommand(c *cli) *cobra.Command {
@@ -166,7 +167,8 @@ func newFaultsCommand(c *cli) *cobra.Command {
 func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64,
 	length time.Duration) error {
 	rec := network.Record()
-	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
+	kind := topology.UsualName(rec.Topology.Kind)
+	n := &settings.Network{Links: rec.Links(), TopologyKind: kind, HasZones: rec.Topology.HasZones()}
 	given.Apply(n, nil)
 	notes, err := given.Check(n)
 	if err != nil {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -53,13 +54,9 @@ func completeParams(cmd *cobra.Command, _ []string, word string) (
 	const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 	var words []cobra.Completion
 
-	if name, _, hasName := strings.Cut(word, "="); hasName {
-		for _, p := range chosenParams(cmd) {
-			if p.Name == name {
-				for _, value := range offeredValues(p) {
-					words = append(words, name+"="+value)
-				}
-			}
+	if name, values, hasName := strings.Cut(word, "="); hasName {
+		for _, value := range offerParamValues(cmd, name, values) {
+			words = append(words, name+"="+value)
 		}
 		return words, directive
 	}
@@ -70,7 +67,51 @@ func completeParams(cmd *cobra.Command, _ []string, word string) (
 			words = append(words, cobra.CompletionWithDesc(p.Name+"=", p.Doc))
 		}
 	}
+	for _, membership := range chosenNames(cmd, "membership") {
+		words = append(words, offerOtherNames(cmd, membership, word)...)
+	}
 	return words, directive | cobra.ShellCompDirectiveNoSpace
+}
+
+// offerParamValues offers the values of a parameter, which may have any of its names. typed is the text after NAME=.
+func offerParamValues(cmd *cobra.Command, name, typed string) []cobra.Completion {
+	params := chosenParams(cmd)
+	for _, membership := range chosenNames(cmd, "membership") {
+		if info, err := catalog.LookupMembership(membership); err == nil && !param.Has(params, name) {
+			name = catalog.FullParamName(info, "", name)
+		}
+	}
+	if !param.Has(params, name) {
+		return nil
+	}
+
+	values := offeredValues(params[param.Index(params, name)])
+	if sweepsLists(cmd) {
+		return continueList(listBefore(typed), values)
+	}
+	return values
+}
+
+// offerOtherNames offers the names that real systems have for the parameters of a membership. Until the user begins a
+// word, it offers only those of the system after which the preset is named.
+func offerOtherNames(cmd *cobra.Command, membership, word string) (offers []cobra.Completion) {
+	info, _ := catalog.LookupMembership(membership) // an unknown membership has no names
+	preset := ""
+	if flag := cmd.Flag("preset"); flag != nil {
+		preset = flag.Value.String()
+	}
+
+	for short, names := range info.OtherNames.Names {
+		for i, name := range names {
+			isOfPreset := strings.HasPrefix(preset, strings.ToLower(info.OtherNames.Systems[i]))
+			isOtherName := name != "" && name != info.FullName(short)
+			if isOtherName && (isOfPreset || word != "") {
+				offers = append(offers, cobra.CompletionWithDesc(name+"=", "the same as "+info.FullName(short)))
+			}
+		}
+	}
+	slices.Sort(offers)
+	return slices.Compact(offers)
 }
 
 // chosenParams returns the parameters of the protocols and memberships that the flags or their preset select. A

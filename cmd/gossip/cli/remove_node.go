@@ -79,7 +79,7 @@ locate. If a node has missed the removal and still lists these tokens, run the c
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runRemoveNode(cmd.Context(), c, args, opts)
 		},
-		ValidArgsFunction: c.completeNodes,
+		ValidArgsFunction: completeList(c.completeNodes),
 	}
 
 	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "link the peers of each removed node to each other")

@@ -32,7 +32,7 @@ func ofTraces() []badLine {
 			"the sweep has 3 points", "replace --ui by --plot FILE"},
 		{"ui and a large network", []string{"simulate", "-n", "10,30000", "--ui"}, "at most 20000 nodes",
 			"fewer nodes"},
-		{"compare kind", []string{"compare", "randm"}, `no topology "randm"`, `did you mean "random"?`},
+		{"compare kind", []string{"compare", "randm"}, `no topology "randm"`, `did you mean "random-regular"?`},
 		{"compare nodes", []string{"compare", "-n", "257"}, "from 1 to 256", ""},
 		{"compare degree", []string{"compare", "random", "16"}, "16", "use degree"},
 		{"compare protocol", []string{"compare", "--protocol", "plumtre"}, `no protocol "plumtre"`,

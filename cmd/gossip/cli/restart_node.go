@@ -52,7 +52,7 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runRestartNode(cmd.Context(), c, args)
 		},
-		ValidArgsFunction: c.completeNodes,
+		ValidArgsFunction: completeList(c.completeNodes),
 	}
 
 	c.checks[cmd] = c.checkNodeLists

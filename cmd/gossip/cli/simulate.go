@@ -148,6 +148,7 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 		"trace":       completeFiles(),
 		"chart":       completeWords(charts...),
 		"among":       completeWords("affected", "unaffected", "reachable", "unreachable"),
+		"arrivals":    completeWords("regular", "poisson"),
 		"latency-per": completeWords("message", "link"),
 		"from":        completeSimulatedOrigins,
 		"plot":        completeFiles(append(drawingEndings(), "csv")...),

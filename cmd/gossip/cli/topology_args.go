@@ -2,6 +2,7 @@ package cli
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -62,12 +63,17 @@ func (t *topologyArgs) noteSeed(c *cli) {
 }
 
 // completeTopology offers the kinds, and then the argument of the chosen kind.
-func completeTopology(_ *cobra.Command, args []string, _ string) (
+func completeTopology(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
+	continuesList := sweepsLists(cmd) && strings.Contains(word, ",") && !slices.Contains(args, topology.File)
+	if continuesList {
+		return completeList(completeTopology)(cmd, nil, word)
+	}
+
 	var offers []cobra.Completion
 	if len(args) == 0 {
 		for _, kind := range topology.Kinds() {
-			offers = append(offers, cobra.CompletionWithDesc(kind.Name, kind.Summary))
+			offers = append(offers, cobra.CompletionWithDesc(topology.UsualName(kind.Name), kind.Summary))
 		}
 		return offers, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 	}
@@ -95,7 +101,7 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 func kindNames() []string {
 	var names []string
 	for _, kind := range topology.Kinds() {
-		names = append(names, kind.Name)
+		names = append(names, topology.UsualName(kind.Name))
 	}
 	return names
 }

@@ -64,7 +64,7 @@ func TestEveryKindCanBeNamed(t *testing.T) {
 	for _, kind := range topology.Kinds() {
 		t.Run(kind.Name, func(t *testing.T) {
 			assert.Contains(t, help, "\n  "+kind.Synopsis())
-			assert.Contains(t, kindNames(), kind.Name)
+			assert.Contains(t, kindNames(), topology.UsualName(kind.Name))
 			line := []string{kind.Name}
 			if kind.Name == topology.File {
 				line = append(line, "graph.txt")

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
+	"gossip/topology"
 )
 
 // among is the value of --among.
@@ -91,7 +92,7 @@ func (s *Setup) measuredNodes(affected []int, degrees fault.Degrees, seed uint64
 	case "reachable", "unreachable":
 		count, isDial := s.Topology.Values["reachable"] // only the topology dial has this parameter
 		if !isDial {
-			return nil, problem.Usagef("in topology %s, all nodes accept links", s.Topology.Kind).
+			return nil, problem.Usagef("in topology %s, all nodes accept links", topology.UsualName(s.Topology.Kind)).
 				WithHint("use the topology dial with --reachable")
 		}
 		if count <= 1 { // up to 1, the parameter is a fraction of the nodes, and not a count

@@ -162,7 +162,7 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 		if strings.HasPrefix(err.Error(), "it must be") {
 			err = fmt.Errorf("%w, not %q", err, args[1])
 		}
-		return axis, problem.Usagef("%s: %s: %v", kind.Name, text.Words(param.Name), err).
+		return axis, problem.Usagef("%s: %s: %v", topology.UsualName(kind.Name), text.Words(param.Name), err).
 			WithHint(fmt.Sprintf("%s: %s, %s", text.Words(param.Name), param.Doc, param.Bounds))
 	}
 	return axis, nil
@@ -209,7 +209,8 @@ func (s *Scenario) specOf(values Combination) (topology.Spec, error) {
 	}
 	if given := spec.File.Settings(); len(given) > 0 && kind.Name != topology.File {
 		flag := "--" + strings.ReplaceAll(given[0].Name, "_", "-")
-		return spec, problem.Usagef("topology %s reads no file, so %s does not apply", kind.Name, flag).
+		return spec, problem.Usagef("topology %s reads no file, so %s does not apply",
+			topology.UsualName(kind.Name), flag).
 			WithHint("omit " + flag + ", or choose the topology file PATH")
 	}
 
@@ -262,7 +263,7 @@ func (s *Scenario) setTopology(setup *Setup, values Combination) error {
 	}
 
 	setup.Nodes = setup.Topology.N
-	setup.TopologyKind = setup.Topology.Kind
+	setup.TopologyKind = topology.UsualName(setup.Topology.Kind)
 	setup.HasZones = setup.Topology.HasZones()
 	return nil
 }
