@@ -28,9 +28,8 @@ type createKeysResult struct {
 func newCreateKeysCommand(c *cli) *cobra.Command {
 	var nodes int
 	cmd := &cobra.Command{
-		Use:        "create-keys DIR",
-		Short:      "Create signing keys for nodes that you run by hand",
-		SuggestFor: []string{"keygen", "keys"},
+		Use:   "create-keys DIR",
+		Short: "Create signing keys for nodes that you run by hand",
 		Long: `
 Create the Ed25519 keys for gossip node --signed. start-network --signed makes its own keys, and does not need
 this command.

@@ -25,9 +25,8 @@ type membershipList []membershipResult
 
 func newDescribeMembershipCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:        "describe-membership [NAME]",
-		Short:      "Describe the memberships and their parameters",
-		SuggestFor: []string{"membership", "memberships"},
+		Use:   "describe-membership [NAME]",
+		Short: "Describe the memberships and their parameters",
 		Long: `
 List the memberships, or describe one with its parameters. A membership protocol lets nodes discover peers,
 detect failures and replace dead peers. The default, static, does none of this and keeps the peers of the

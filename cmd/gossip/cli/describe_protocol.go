@@ -49,9 +49,8 @@ type paramResult struct {
 
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:        "describe-protocol [NAME]",
-		Short:      "Describe the protocols and their parameters",
-		SuggestFor: []string{"protocol"},
+		Use:   "describe-protocol [NAME]",
+		Short: "Describe the protocols and their parameters",
 		Long: `
 List the protocols, or describe one: how it works, where it was published, what it guarantees, and its
 parameters with their defaults and allowed values. To use a protocol, pass --protocol NAME to start-network or

@@ -39,9 +39,8 @@ func newDescribeTopologyCommand(c *cli) *cobra.Command {
 	var given topologyArgs
 	var exact bool
 	cmd := &cobra.Command{
-		Use:        "describe-topology TOPOLOGY [PARAM]",
-		Short:      "Measure a topology without starting a network",
-		SuggestFor: []string{"topology"},
+		Use:   "describe-topology TOPOLOGY [PARAM]",
+		Short: "Measure a topology without starting a network",
 		Long: `
 Generate a topology and print its graph metrics: nodes, edges, degrees, diameter, mean path length,
 clustering, transitivity, connectivity and spectral gap. Connectivity is the minimum number of nodes that must

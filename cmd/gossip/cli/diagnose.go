@@ -49,10 +49,9 @@ type diagnoseOptions struct {
 func newDiagnoseCommand(c *cli) *cobra.Command {
 	var opts diagnoseOptions
 	cmd := &cobra.Command{
-		Use:        "diagnose FILE_OR_DIRECTORY...",
-		Short:      "Find the culprit in the logs of Consul, Loki and others",
-		SuggestFor: []string{"blame", "culprit"},
-		Long:       diagnoseHelp + exitStatus(),
+		Use:   "diagnose FILE_OR_DIRECTORY...",
+		Short: "Find the culprit in the logs of Consul, Loki and others",
+		Long:  diagnoseHelp + exitStatus(),
 		Example: `  gossip diagnose logs/
   gossip diagnose --plot incident.svg consul-*.log.gz
   kubectl logs -l app=loki --prefix --tail -1 | gossip diagnose -`,

@@ -72,6 +72,11 @@ Without a FAULT, --for clears them. A slow fault multiplies the latency, so it n
 	settings.MarkEveryday(cmd.Flags(), "for")
 	cmd.ValidArgsFunction = c.completeFault(opts.links)
 	markSignedArgument(cmd, 1)
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		_, err := opts.parse(c, args)
+		return err
+	}
 	return cmd
 }
 

@@ -48,9 +48,6 @@ func (o *faultOptions) parse(c *cli, args []string) (fault.Plan, error) {
 		return nil, o.checkWithoutFault()
 	}
 
-	if err := o.checkShellRemainder(c, args); err != nil {
-		return nil, err
-	}
 	if o.hasLength() {
 		phrase += " for " + o.length.String()
 	}
@@ -62,6 +59,8 @@ func (o *faultOptions) parse(c *cli, args []string) (fault.Plan, error) {
 		return nil, problem.Usagef("fault %q: the nodes of a running network have joined already", phrase).
 			WithHint("gossip add-node starts a new node; gossip simulate supports the fault join")
 	}
+
+	c.warnOfShellRemainder(args)
 	return fault.Plan{f.TypedAs(phrase)}, nil
 }
 
@@ -133,22 +132,16 @@ func (o *faultOptions) checkWithoutFault() error {
 	return nil
 }
 
-// checkShellRemainder refuses what a shell leaves of an unquoted "partition 1..4 | 5..8". That remainder is a valid
+// warnOfShellRemainder reports what a shell leaves of an unquoted "partition 1..4 | 5..8". That remainder is a valid
 // fault, but it lacks the other groups and all later flags. The command line then ends with the first group, and the
 // output is a pipe.
-func (o *faultOptions) checkShellRemainder(c *cli, args []string) error {
+func (c *cli) warnOfShellRemainder(args []string) {
 	isUnquotedPartition := len(args) > 1 && strings.EqualFold(args[0], fault.Split.Fault())
 	endsCommandLine := c.args[len(c.args)-1] == args[len(args)-1]
 	phrase := strings.Join(args, " ")
-	if !isUnquotedPartition || !endsCommandLine || afterFirstGroup().MatchString(phrase) || !c.writesToPipe() {
-		return nil
+	if isUnquotedPartition && endsCommandLine && !afterFirstGroup().MatchString(phrase) && c.writesToPipe() {
+		c.warn("the fault is %q; further groups need quotes, because the shell takes | for a pipe", phrase)
 	}
-	if _, err := c.parseFault(phrase); err != nil {
-		return nil //nolint:nilerr // the caller reports an invalid fault
-	}
-
-	return problem.Usagef("fault %q may be incomplete, because the shell takes an unquoted | for a pipe", phrase).
-		WithHint("put the fault in quotes, with all its groups; if it has only this one:\n" + o.commandWith(phrase))
 }
 
 var (
@@ -169,26 +162,13 @@ func (c *cli) parseFault(phrase string) (fault.Fault, error) {
 	})
 }
 
-// linkSynonyms has the link setting that users mean by a word, if only a value follows the word.
-var linkSynonyms = map[string]string{
-	"delay": "latency", "lag": "latency", "slow": "latency",
-	"lose": "loss", "lossy": "loss", "packet-loss": "loss", "packetloss": "loss",
-}
-
 // explain improves the parser's error for the mistakes that only a command line can have.
 func (o *faultOptions) explain(err error, args []string) error {
 	phrase := strings.Join(args, " ")
-	first, value, _ := strings.Cut(phrase, " ")
+	first, _, _ := strings.Cut(phrase, " ")
 	if first == fault.Cut.Fault() && len(args) > 1 && halfArrow().MatchString(phrase) {
 		return problem.Usagef("fault %q is incomplete: the shell takes an unquoted > for a redirection", phrase).
 			WithHint("put the fault in quotes, and delete the empty file that the shell has created")
-	}
-
-	// With a percentage or a plain number, lag and slow select nodes. These values are not valid as a latency.
-	if setting := o.links.Flag(linkSynonyms[first]); setting != nil {
-		if values, parseErr := setting.Domain.Parse(value); parseErr == nil && len(values) == 1 {
-			return problem.WithHint(err, "to change all links:\n"+o.commandWith("--"+setting.Name, value))
-		}
 	}
 
 	var commands []string

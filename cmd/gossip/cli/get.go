@@ -35,7 +35,7 @@ has no value, the exit code is 1.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",
-		Args:    hintAtNodeCommand("get-messages", wants("[a key]")),
+		Args:    wants("[a key]"),
 	}
 
 	node := c.addNodeFlag(cmd)

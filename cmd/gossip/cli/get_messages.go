@@ -37,9 +37,8 @@ type messageResult struct {
 func newGetMessagesCommand(c *cli) *cobra.Command {
 	opts := getMessagesOptions{which: wire.All}
 	cmd := &cobra.Command{
-		Use:        "get-messages NODE [unread | read | all] [-p | -A] [-t]",
-		Short:      "Show a node's messages and the paths they took",
-		SuggestFor: []string{"messages", "read"},
+		Use:   "get-messages NODE [unread | read | all] [-p | -A] [-t]",
+		Short: "Show a node's messages and the paths they took",
 		Long: `
 Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
 argument selects unread, read or all messages (the default). A message counts as unread until it has been

@@ -27,9 +27,8 @@ type listMembersResult struct {
 func newListMembersCommand(c *cli) *cobra.Command {
 	var tags tag.Filter
 	cmd := &cobra.Command{
-		Use:        "list-members [NODE] [--tag NAME[=VALUE]]...",
-		Short:      "List the members that a node knows, and their state",
-		SuggestFor: []string{"members", "tags", "list-tags", "services", "list-services"},
+		Use:   "list-members [NODE] [--tag NAME[=VALUE]]...",
+		Short: "List the members that a node knows, and their state",
 		Long: `
 List the members that a node knows. For each member, the table shows its state as seen by that node (alive,
 suspect, dead or left), since when it has had that state, whether it is a peer, and how the node learned of

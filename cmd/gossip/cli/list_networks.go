@@ -19,9 +19,8 @@ type listNetworksResult struct {
 
 func newListNetworksCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
-		Use:        "list-networks",
-		Short:      "List all networks, running or not",
-		SuggestFor: []string{"status", "ls", "networks"},
+		Use:   "list-networks",
+		Short: "List all networks, running or not",
 		Long: `
 List all of your networks, including those that are no longer running but whose logs are still kept. A
 network is in one of these states:

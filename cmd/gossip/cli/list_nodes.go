@@ -54,10 +54,8 @@ type nodeResult struct {
 func newListNodesCommand(c *cli) *cobra.Command {
 	var withMetrics bool
 	cmd := &cobra.Command{
-		Use:        "list-nodes",
-		Aliases:    []string{"ps"},
-		Short:      "List the nodes of the network and their status",
-		SuggestFor: []string{"status", "ls", "nodes"},
+		Use:   "list-nodes",
+		Short: "List the nodes of the network and their status",
 		Long: `
 List the nodes of the network with their address, process ID, state, message count, memory use, uptime and
 peers. gossip ps is an alias. If the protocol computes a mean, each node's estimate replaces the message

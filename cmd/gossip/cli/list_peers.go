@@ -12,9 +12,8 @@ func newListPeersCommand(c *cli) *cobra.Command {
 	var depth int
 
 	cmd := &cobra.Command{
-		Use:        "list-peers NODE [--depth K]",
-		Short:      "List the peers of a node",
-		SuggestFor: []string{"peers", "neighbors"},
+		Use:   "list-peers NODE [--depth K]",
+		Short: "List the peers of a node",
 		Long: `
 List the peers of a node: the nodes that it knows and sends messages to. A peer is marked (link down) if
 the node has no connection to it, such as after a crash or in a partition. In the topology dial, a peer is

@@ -8,9 +8,8 @@ import (
 
 func newListTopicsCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
-		Use:        "list-topics",
-		Short:      "List the topics and their subscribers",
-		SuggestFor: []string{"topics", "subscriptions"},
+		Use:   "list-topics",
+		Short: "List the topics and their subscribers",
 		Long: `
 List the topics to which nodes subscribe, each with its subscribers. Dead nodes are included, because they
 subscribe again when they restart.

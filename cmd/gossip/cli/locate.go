@@ -30,9 +30,8 @@ type locateOptions struct {
 func newLocateCommand(c *cli) *cobra.Command {
 	var opts locateOptions
 	cmd := &cobra.Command{
-		Use:        "locate [KEY]... [--owned-by NODE] [--wait]",
-		Short:      "Show where each node places a key on the ring",
-		SuggestFor: []string{"ring", "list-ring", "show-ring", "tokens", "getendpoints"},
+		Use:   "locate [KEY]... [--owned-by NODE] [--wait]",
+		Short: "Show where each node places a key on the ring",
 		Long: `
 Ask all nodes for the preference list of each KEY, and group the nodes by their answers. Nodes that do not
 answer are named. The command stores and reads no values.

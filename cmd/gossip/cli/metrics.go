@@ -14,9 +14,8 @@ import (
 func newMetricsCommand(c *cli) *cobra.Command {
 	var addr string
 	cmd := &cobra.Command{
-		Use:        "metrics [--listen HOST:PORT | -o text | -o json]",
-		Short:      "Serve the metrics of all nodes for Prometheus",
-		SuggestFor: []string{"prometheus", "exporter", "stats"},
+		Use:   "metrics [--listen HOST:PORT | -o text | -o json]",
+		Short: "Serve the metrics of all nodes for Prometheus",
 		Long: `
 Serve the metrics of all nodes for Prometheus at http://HOST:PORT/metrics. The command runs until you press
 Ctrl-C, and then exits with code 0. With -o text or -o json, it prints the metrics once instead.

@@ -33,9 +33,8 @@ type plotOptions struct {
 func newPlotCommand(c *cli) *cobra.Command {
 	var opts plotOptions
 	cmd := &cobra.Command{
-		Use:        "plot [FILE]",
-		Short:      "Plot the network, or how a message spread",
-		SuggestFor: []string{"draw", "topology"},
+		Use:   "plot [FILE]",
+		Short: "Plot the network, or how a message spread",
 		Long: `
 Plot the current topology of the network: the nodes and the links between them. Hubs are drawn larger. A node
 that has crashed or does not respond is drawn hollow, and its links are faint and dashed. An export has only

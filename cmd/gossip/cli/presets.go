@@ -26,9 +26,8 @@ type presetList []presetResult
 
 func newPresetsCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:        "presets [NAME]",
-		Short:      "List the presets of real systems, or print one",
-		SuggestFor: []string{"preset", "list-presets", "describe-preset"},
+		Use:   "presets [NAME]",
+		Short: "List the presets of real systems, or print one",
 		Long: `
 List the presets, or print one as a scenario file. A preset has the topology, the protocol, the membership and
 the parameters of a real system. Its comments name the sources, mark our own choices, and say what it

@@ -56,9 +56,8 @@ func (r removeNodeResult) WriteText(p text.Page) error {
 func newRemoveNodeCommand(c *cli) *cobra.Command {
 	var opts cluster.RemoveOptions
 	cmd := &cobra.Command{
-		Use:        "remove-node NODE... [--rewire]",
-		Short:      "Remove nodes from the running network",
-		SuggestFor: []string{"kill", "rm", "delete"},
+		Use:   "remove-node NODE... [--rewire]",
+		Short: "Remove nodes from the running network",
 		Long: `
 Stop nodes and remove them from the peer lists of the other nodes. Removing the last node stops the network.
 

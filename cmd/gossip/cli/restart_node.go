@@ -31,9 +31,8 @@ func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
 
 func newRestartNodeCommand(c *cli) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:        "restart-node NODE...",
-		Short:      "Restart nodes in new processes, one after the other",
-		SuggestFor: []string{"kill"},
+		Use:   "restart-node NODE...",
+		Short: "Restart nodes in new processes, one after the other",
 		Long: `
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The new
 process fetches the messages from its peers if the protocol guarantees delivery, and from disk if the network

@@ -25,9 +25,8 @@ func newSamplePeersCommand(c *cli) *cobra.Command {
 	var query wire.SampleRequest
 	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID) // not a flag: it parses the argument COUNT
 	cmd := &cobra.Command{
-		Use:        "sample-peers NODE [COUNT] [--by ORDER] [--tag NAME[=VALUE]]...",
-		Short:      "Query a node's peer sampling service",
-		SuggestFor: []string{"sample"},
+		Use:   "sample-peers NODE [COUNT] [--by ORDER] [--tag NAME[=VALUE]]...",
+		Short: "Query a node's peer sampling service",
 		Long: `
 Ask a node for COUNT distinct members that it considers alive. COUNT defaults to 1, and the node returns
 fewer members if it knows fewer. This is the peer sampling service, which works with every membership

@@ -58,9 +58,8 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 	}
 
 	cmd := &cobra.Command{
-		Use:        "send-message NODE TEXT | send-message NODE -",
-		Short:      "Send a message, or a stream of messages, to a node",
-		SuggestFor: []string{"publish", "post"},
+		Use:   "send-message NODE TEXT | send-message NODE -",
+		Short: "Send a message, or a stream of messages, to a node",
 		Long: sendMessageHelp + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
 			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",

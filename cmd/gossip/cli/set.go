@@ -53,7 +53,7 @@ this node has seen are deleted permanently. An earlier write that has not reache
 deleted, provided that it arrives before the tombstone expires (see start-network --grace). Of a counter, only
 the additions after the deletion remain.`,
 		Example: "  gossip delete color",
-		Args:    hintAtNodeCommand("remove-node", wants("a key")),
+		Args:    wants("a key"),
 	})
 }
 
@@ -65,7 +65,7 @@ func newAddCommand(c *cli) *cobra.Command {
 Add an integer, which may be negative, to a counter in the shared state. Concurrent additions at different
 nodes are all counted.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
-		Args:    hintAtNodeCommand("add-node", wants("a key", "an amount")),
+		Args:    wants("a key", "an amount"),
 	})
 	markSignedArgument(cmd, 1)
 	return cmd

@@ -6,9 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/spf13/cobra"
-
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
@@ -36,8 +33,11 @@ func nodeCommandForRead(rec record.Network, key string) string {
 	if id := nodeLike(rec, key); id != "" {
 		return "gossip get-messages " + id
 	}
-	if isWordNode(key) {
+	if isWordNode(key) || key == "peers" {
 		return "gossip list-nodes"
+	}
+	if key == "messages" {
+		return "gossip get-messages " + strconv.Itoa(rec.IDs()[0])
 	}
 	return ""
 }
@@ -82,22 +82,5 @@ func (c *cli) noteKeyIsNoNode(rec record.Network, w crdt.Write) {
 	c.note("%q is a key of the shared state here, and not a node", w.Key)
 	if command := nodeCommandForWrite(rec, w); command != "" {
 		c.inform("hint: if you meant a node:\nhint: %s", text.Printable(command))
-	}
-}
-
-// hintAtNodeCommand extends the check of a command's arguments. If the check refuses arguments such as "node 5", the
-// hint names the given command for nodes.
-func hintAtNodeCommand(command string, check cobra.PositionalArgs) cobra.PositionalArgs {
-	return func(cmd *cobra.Command, args []string) error {
-		err := check(cmd, args)
-		if err == nil || len(args) == 0 || len(args) > 2 || !isWordNode(args[0]) {
-			return err
-		}
-
-		hint := cmd.Name() + " acts on a key of the shared state; if you meant a node:\ngossip " + command
-		if len(args) == 2 {
-			hint += " " + text.ShellWord(args[1])
-		}
-		return problem.WithHint(err, hint)
 	}
 }

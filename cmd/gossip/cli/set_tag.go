@@ -25,9 +25,8 @@ func newSetTagCommand(c *cli) *cobra.Command {
 	}
 
 	cmd := &cobra.Command{
-		Use:        "set-tag NODES NAME=VALUE... [--ttl DURATION]",
-		Short:      "Set or renew tags of nodes",
-		SuggestFor: []string{"tag", "tags", "add-tag", "register"},
+		Use:   "set-tag NODES NAME=VALUE... [--ttl DURATION]",
+		Short: "Set or renew tags of nodes",
 		Long: `
 Set tags of nodes, as with Serf's tags. Each replaces a tag of the same name. Tags spread as shared state, and
 list-members and sample-peers select members by them. A node has up to 64 tags of up to 256 bytes.
@@ -60,9 +59,8 @@ func newRemoveTagCommand(c *cli) *cobra.Command {
 	}
 
 	cmd := &cobra.Command{
-		Use:        "remove-tag NODES NAME...",
-		Short:      "Remove tags from nodes",
-		SuggestFor: []string{"untag", "delete-tag", "deregister"},
+		Use:   "remove-tag NODES NAME...",
+		Short: "Remove tags from nodes",
 		Long: `
 Remove the tags with the given names from nodes, whether or not they expire. It is not an error if a node has
 no such tag.`,

@@ -18,9 +18,8 @@ import (
 func newStartNetworkCommand(c *cli) *cobra.Command {
 	var opts startNetworkOptions
 	cmd := &cobra.Command{
-		Use:        "start-network [TOPOLOGY [PARAM]]",
-		Short:      "Start a network",
-		SuggestFor: []string{"up", "create"},
+		Use:   "start-network [TOPOLOGY [PARAM]]",
+		Short: "Start a network",
 		Long: `
 Start a network in which each node is a separate process. TOPOLOGY and PARAM choose the graph, by default
 random-regular with up to 3 peers per node. These are the main kinds; gossip help topologies has all:

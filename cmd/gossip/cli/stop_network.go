@@ -30,9 +30,8 @@ func (r stopNetworkResult) WriteText(p text.Page) error {
 func newStopNetworkCommand(c *cli) *cobra.Command {
 	var all, forget bool
 	cmd := &cobra.Command{
-		Use:        "stop-network [--all | --forget]",
-		Short:      "Stop the network",
-		SuggestFor: []string{"kill", "down"},
+		Use:   "stop-network [--all | --forget]",
+		Short: "Stop the network",
 		Long: `
 Stop every node of the network and release its ports. The logs remain available until the network is started
 again.

@@ -52,10 +52,9 @@ func newUICommand(c *cli) *cobra.Command {
 	var chosen lessonChoice
 	var preset scenario.Preset
 	cmd := &cobra.Command{
-		Use:        "ui [--lesson [N|FILE]]",
-		Short:      "Open the web UI to watch gossip spread",
-		SuggestFor: []string{"web", "browser", "gui", "page", "lesson"},
-		Long:       uiHelp + exitStatus(exitBusy),
+		Use:   "ui [--lesson [N|FILE]]",
+		Short: "Open the web UI to watch gossip spread",
+		Long:  uiHelp + exitStatus(exitBusy),
 		Example: `  gossip ui
   gossip ui --lesson
   gossip ui --lesson 8

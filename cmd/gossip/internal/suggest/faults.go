@@ -38,10 +38,14 @@ func faultAsFlag(r refusal) []candidate {
 func respellFault(r refusal) (candidates []candidate) {
 	if r.Cmd.Name() == "fault" {
 		rest, words := cutArguments(r.Line, 0)
-		if corrected, ok := fault.Suggest(strings.Join(words, " ")); ok {
+		phrase := strings.Join(words, " ")
+		if corrected, ok := correctFault(phrase); ok {
 			return lines(rest.Insert(0, cmdline.Argument(corrected)))
 		}
-		return nil
+
+		// The rows of the table are about separate words.
+		r.Line = rest.WithCommand(strings.Fields("fault " + phrase)...)
+		return applyTable(r)
 	}
 
 	for _, i := range r.blamed() {
@@ -50,7 +54,7 @@ func respellFault(r refusal) (candidates []candidate) {
 			continue
 		}
 
-		if corrected, ok := fault.Suggest(item.Value); ok {
+		if corrected, ok := correctFault(item.Value); ok {
 			candidates = append(candidates, candidate{Line: r.WithValue(i, corrected)})
 		} else if words := strings.Fields(item.Value); len(words) == 2 {
 			line := r.Replace(i, cmdline.Flag("--"+words[0], words[1]))
@@ -58,6 +62,11 @@ func respellFault(r refusal) (candidates []candidate) {
 		}
 	}
 	return candidates
+}
+
+// correctFault is fault.Suggest, for a text that may also have times such as "3 seconds".
+func correctFault(typed string) (corrected string, ok bool) {
+	return fault.Suggest(shortenTimeUnits(typed))
 }
 
 // cutArguments removes the arguments of a line, except the first keep, and returns the removed ones.

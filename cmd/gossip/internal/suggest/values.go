@@ -33,7 +33,7 @@ func respellValue(r refusal) (candidates []candidate) {
 
 		spellings := []string{
 			foreignRange().ReplaceAllString(value, "$1$2..$3"),
-			longTimeUnit().ReplaceAllString(value, "$1$2$3$4$5"),
+			shortenTimeUnits(value),
 			prefixedNode().ReplaceAllString(value, "$1"),
 			multiple().ReplaceAllStringFunc(value, multiply),
 			withStep(value),
@@ -53,6 +53,10 @@ func respellValue(r refusal) (candidates []candidate) {
 		}
 	}
 	return candidates
+}
+
+func shortenTimeUnits(value string) string {
+	return longTimeUnit().ReplaceAllString(value, "$1$2$3$4$5")
 }
 
 // multiply writes a number such as 10k or 1M with all its digits.
