@@ -1,23 +1,31 @@
 package cli
 
 import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"gossip/internal/model/settings"
+	"gossip/internal/study/scenario"
+	"gossip/topology"
 )
-
-// presetProcesses is the default number of nodes of a run with a preset, as in start-network.
-const presetProcesses = 16
 
 func newRunCommand(c *cli) *cobra.Command {
 	opts := new(simulateOptions)
 	cmd := &cobra.Command{
-		Use:   "run FILE",
-		Short: "Run a scenario file with real processes",
+		Use:   "run [TOPOLOGY [PARAM]]",
+		Short: "Run an experiment with real processes",
 		Long: `
-Run a scenario file (see gossip help scenarios) with real processes instead of the simulator. Each run
-starts a temporary network and stops it afterwards. Flags override the settings in the file, and accept lists
-and ranges as in gossip simulate. With --preset, FILE is optional, and the default number of nodes is 16.
+Run an experiment with real processes instead of the simulator. The command takes the arguments and flags of gossip
+simulate, including lists and ranges. Without -n or a scenario file, it starts 16 nodes. Each run starts a temporary
+network and stops it afterwards.
+
+gossip run FILE is short for gossip run --scenario FILE; see gossip help scenarios. A file that sets neither num-nodes
+nor a preset has 1000 nodes, as in gossip simulate. If the only argument names both a file and a topology, it means
+the file.
 
 Nodes keep no spare copies of new messages, as in the simulator.
 
@@ -42,46 +50,81 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 100 cycles; --param interval=100ms makes these take 10 seconds.
 
 ` + exitStatus(exitTimedOut, exitInconclusive, exitBusy),
-		Example: `  gossip run experiment.toml
-  gossip run experiment.toml -n 64 --latency 50ms..200ms --runs 5 -o json`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 && cmd.Flags().Changed("preset") {
-				return nil
-			}
-			return wants("the name of a scenario file")(cmd, args)
-		},
+		Example: `  gossip run circular -n 8 --protocol flood,dedup
+  gossip run -n 32 --latency 50ms..200ms --runs 5 -o json
+  gossip run experiment.toml`,
+		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			opts.file = "" // ignore --scenario: only the argument FILE names the scenario
-			if len(args) > 0 {
-				opts.file = args[0]
-			}
-			if err := opts.read(cmd.Context()); err != nil {
+			if err := opts.readForRun(cmd.Context(), c, args); err != nil {
 				return err
-			}
-
-			for _, name := range []string{"scenario", "trace-hash"} {
-				if cmd.Flags().Changed(name) {
-					c.note("--%s works only with gossip simulate, and is ignored", name)
-				}
-			}
-			if opts.Preset.Name != "" {
-				opts.SetDefaultNodes(presetProcesses)
 			}
 
 			release := holdSignals() // the temporary network must be stopped
 			defer release()
 			return runSimulate(cmd.Context(), c, opts)
 		},
-		ValidArgsFunction: completeFiles(),
+		ValidArgsFunction: completeTopologyOrFile,
 	}
 
 	opts.addFlags(cmd, settings.Run)
+	markTakesTopology(cmd)
 	opts.open.AddTo(cmd.Flags())
-	for _, name := range []string{"trace", "trace-hash", "scenario"} {
+	for _, name := range []string{"trace", "trace-hash"} {
 		cmd.Flags().Lookup(name).Hidden = true // they are declared only because earlier releases accepted them
 	}
 
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
 	return cmd
+}
+
+// readForRun fills the scenario from the command line of gossip run, whose arguments are a topology or a file.
+func (o *simulateOptions) readForRun(ctx context.Context, c *cli, args []string) error {
+	if len(args) == 1 && namesScenario(args[0]) {
+		o.useFileArgument(c, args[0])
+	} else {
+		o.Topology = args
+	}
+	if err := o.read(ctx); err != nil {
+		return err
+	}
+
+	if o.IsGiven("trace-hash") {
+		c.warn("--trace-hash has no effect, because only the simulator repeats its events exactly")
+	}
+	if o.file != "" && o.Preset.Name == "" { // the file describes the same network as in a simulation
+		o.SetDefaultNodes(scenario.SimulatedNodes)
+	}
+	return nil
+}
+
+// namesScenario reports whether an argument is an existing file, or looks like the path of a missing one.
+func namesScenario(arg string) bool {
+	if info, err := os.Stat(arg); err == nil && !info.IsDir() {
+		return true
+	}
+
+	first, _, _ := strings.Cut(arg, " ") // the parameter of a topology may follow, as in 'random 3..5'
+	return arg == "" || strings.ContainsAny(first, "./") || filepath.Ext(arg) == ".toml"
+}
+
+// useFileArgument makes the argument of gossip run FILE the scenario file.
+func (o *simulateOptions) useFileArgument(c *cli, path string) {
+	if o.file != "" {
+		c.warn("--scenario has no effect, because the argument %s is the scenario file", path)
+	}
+	if _, err := topology.Lookup(path); err == nil {
+		c.note("%s is read as a scenario file, and not as the topology of that name", path)
+	}
+	o.file = path
+}
+
+// completeTopologyOrFile is like completeTopology, but the shell offers files if no topology matches.
+func completeTopologyOrFile(cmd *cobra.Command, args []string, word string) (
+	[]cobra.Completion, cobra.ShellCompDirective) {
+	offers, directive := completeTopology(cmd, args, word)
+	if len(args) == 0 {
+		directive = cobra.ShellCompDirectiveDefault
+	}
+	return offers, directive
 }

@@ -73,9 +73,9 @@ func (a *scenarioArgs) readFile(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if err != nil && a.Command == settings.Run {
+	if err != nil && !a.IsGiven("scenario") { // the file is the argument of gossip run
 		return problem.Usagef("read the scenario: %v", err).
-			WithHint("the argument of gossip run is a TOML file, which names the topology; see gossip help scenarios")
+			WithHint("the argument of gossip run is a topology or a TOML file; see gossip help scenarios")
 	}
 	if err != nil {
 		return problem.Usagef("--scenario: %v", err).WithHint("give the path of a TOML file; see gossip help scenarios")

@@ -1,10 +1,9 @@
 package cli
 
 import (
-	"strconv"
-
 	"gossip/internal/live/realrun"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 )
 
 // useProcesses lets real processes make the runs, for gossip run.
@@ -22,7 +21,7 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 		maxNodes = max(maxNodes, p.Setup.Nodes)
 	}
 
-	isDefault := !o.IsGiven("num-nodes") && strconv.Itoa(maxNodes) == o.Flag("num-nodes").Default
+	isDefault := !o.IsGiven("num-nodes") && maxNodes == scenario.SimulatedNodes
 	if isDefault {
 		c.note("starting %d processes, the default; -n or the key num-nodes sets their number", maxNodes)
 	} else if maxNodes >= manyProcesses {

@@ -12,7 +12,7 @@ import (
 
 // This file says which rows of --per real processes can give. Package realrun measures them.
 
-const simulateHint = "use gossip simulate, which takes the file with --scenario"
+const simulateHint = "use gossip simulate, which takes the same flags"
 
 func (w *Sweep) isReal() bool { return w.Scenario.Command == settings.Run }
 

@@ -3,6 +3,7 @@ package scenario
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -24,6 +25,9 @@ const (
 	MaxJudgedNodes   = 1000      // the nodes of gossip judge
 )
 
+// SimulatedNodes is the default number of nodes of gossip simulate.
+const SimulatedNodes = 1000
+
 const nodesFlag = "num-nodes"
 
 // withTopology is the set of commands that take TOPOLOGY [PARAM], as arguments or from a scenario file.
@@ -42,7 +46,7 @@ var topologyRows = sync.OnceValue(func() []settings.Row {
 		For:      settings.AllDrivers | settings.DescribeTopology,
 		Everyday: withTopology,
 		In: []settings.Override{
-			{For: settings.Sweeps, Default: "1000"},
+			{For: settings.Simulate, Default: strconv.Itoa(SimulatedNodes)},
 			{For: settings.Compare, Domain: new(settings.Integers(1, MaxComparedNodes))},
 			{For: settings.Judge, Default: "5", Domain: new(settings.Integers(1, MaxJudgedNodes))},
 		},

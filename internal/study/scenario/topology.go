@@ -125,7 +125,7 @@ func (s *Scenario) explainMisplaced(err error) error {
 		return problem.WithHint(err, "to read a graph from a file, write file "+text.ShellWord(first))
 	case strings.HasSuffix(last, "%") && s.IsGiven("fault"):
 		return problem.WithHint(err, "put the whole fault in quotes, as in --fault 'crash "+last+"'")
-	case len(args) > 1 && s.Command == settings.Simulate && areTopologies(args):
+	case len(args) > 1 && s.Command.Has(settings.Sweeps) && areTopologies(args):
 		return problem.WithHint(err, "to compare topologies, separate them by commas: "+strings.Join(args, ","))
 	}
 	return err
