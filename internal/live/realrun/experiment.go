@@ -12,6 +12,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -24,6 +25,11 @@ const PublishedAt = "published_at"
 // settings.Run, which refuses what real processes cannot do.
 func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 	d.Notes.AddTexts(note.General, warmupNotes(d)...)
+	if d.AnyPoint(hasFaultAfterLimit) {
+		d.Notes.Add(note.Warningf("a fault outlasts --until; gossip simulate would end the run there, " +
+			"but real processes go through all faults"))
+	}
+
 	d.Workers = 1
 	if !runsGiven {
 		d.Runs = 1
@@ -61,6 +67,17 @@ func warmupNotes(d *experiment.Design) []string {
 		}
 	}
 	return nil
+}
+
+// hasFaultAfterLimit reports whether a fault of a point begins or ends after the time limit of its runs.
+func hasFaultAfterLimit(p scenario.Point) bool {
+	limit := p.Setup.Until
+	if limit == 0 || p.Learns() { // learning stops at its limit
+		return false
+	}
+
+	line, _ := p.Setup.Faults.Timeline(p.Setup.Nodes, 0) // the plan has been validated
+	return len(changesUntil(line, limit)) < len(line)
 }
 
 func newProcesses(cfg runspec.Config, o NodeOptions) *processes {

@@ -53,9 +53,9 @@ func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 }
 
 // awaitDetection sets the metrics of failure detection. With a full view, it first waits until all responding nodes
-// have declared the crashed nodes dead, or until the timeout. A run without messages waits until p.Until instead.
+// have declared the crashed nodes dead, or until the timeout. A run with a time limit waits until p.Until instead.
 func (p *processes) awaitDetection(ctx context.Context, r *measure.Result) error {
-	if len(p.Messages) == 0 && p.Until > 0 {
+	if p.lastsUntilLimit {
 		wait.Sleep(ctx, p.Until-time.Since(p.members.start))
 		p.expired = true
 	} else if p.Protocol.Membership().FullView {

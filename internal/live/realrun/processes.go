@@ -52,6 +52,8 @@ type processes struct {
 	// isPatient says that the user has set no time limit. A wait may then last longer than timeout, as long as the
 	// nodes have messages pending (see poll), or need the time to detect a crash (see waitUntilAllKnow).
 	isPatient bool
+	// lastsUntilLimit says that a run with a membership continues until Config.Until, even if the network is quiet.
+	lastsUntilLimit bool
 	// isComparison says that the run belongs to a Comparison. Each message is then published only when the network is
 	// quiet after the previous one. Afterward the run measures round trips, and crashes nodes; see crashToDetect.
 	isComparison bool
