@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -39,6 +38,8 @@ instead.
 Among the protocols that meet --reliability, the command recommends the one that sends the fewest packets,
 or the fastest one with --prefer time. The recommendation comes with two commands: one starts the recommended
 network, and the other repeats its simulation.
+
+For advice on a protocol, TOPOLOGY is random-regular [DEGREE] or full, which --topology and --degree also choose.
 
 Times assume a latency of 10ms per packet. For a protocol that works in rounds, a round takes one interval of
 the protocol.
@@ -77,22 +78,28 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	// The seed is marked as given so that the help shows its default.
 	opts := &adviseOptions{seed: flags.Seed{Value: experiment.DefaultSeed, Given: true}}
 	cmd := &cobra.Command{
-		Use:   "advise",
+		Use:   "advise [TOPOLOGY [PARAM]]",
 		Short: "Recommend a protocol, or settings for failure detection",
 		Long: adviseHelp +
 			exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
   gossip advise --num-nodes 1000 --loss 5% --crash 10% --reliability 0.9999
-  gossip advise --num-nodes 200 --crash 30% --topology full --prefer time
+  gossip advise full --num-nodes 200 --crash 30% --prefer time
   gossip advise --num-nodes 1e6 --theory -o json
   gossip advise --membership swim -n 100 --loss 2% --detect 9s
   gossip advise -n 30 --fault 'pause 7..9 for 12s every 40s to 2m'
   gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
-		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error { return opts.run(cmd, c) },
+		Args: cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			opts.network.Topology = scenario.NormalizeTopology(args)
+			return opts.run(cmd, c)
+		},
+		ValidArgsFunction: completeAdvisedTopology,
 	}
 	opts.addFlags(cmd)
+	markTakesTopology(cmd)
+	c.explainRefusals(cmd, settings.Advise)
 	return cmd
 }
 
@@ -149,8 +156,15 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 	if err != nil {
 		return err
 	}
+	if o.theory {
+		c.warnUnused("seed", "with --theory, which runs no simulations")
+	}
 	if isForMembership {
 		return runMembershipAdvice(ctx, c, given, o.membership.goals, o.theory)
+	}
+
+	if err := setAdvisedTopology(cmd.Flags(), o.network.Topology); err != nil {
+		return err
 	}
 
 	var network settings.Network
@@ -207,16 +221,12 @@ func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options)
 	return nil
 }
 
-func readAdvisedTopology(name string) (string, error) {
-	if kind, _ := topology.Lookup(name); kind.Name == topology.Random || kind.Name == topology.Full {
-		return kind.Name, nil
-	}
-	return "", errors.New("it must be random or full")
-}
-
 // readScenario returns the flags and the scenario file as a scenario of gossip simulate. So a file may have every key
 // that simulate takes, and means the same in both commands.
 func (o *adviseOptions) readScenario(cmd *cobra.Command, c *cli) (*scenario.Scenario, error) {
+	if list := o.membership.membership; settings.LooksLikeList(list) {
+		return nil, listRefusal(settings.Advise, "membership", list)
+	}
 	if _, err := catalog.LookupMembership(o.membership.membership); err != nil {
 		return nil, problem.AsUsage(err)
 	}
@@ -224,6 +234,7 @@ func (o *adviseOptions) readScenario(cmd *cobra.Command, c *cli) (*scenario.Scen
 	var simulation simulateOptions
 	simulation.addFlags(new(cobra.Command), settings.Simulate)
 	simulation.file = o.network.file
+	simulation.Topology = o.network.Topology
 	for _, flag := range o.simulationFlags(cmd.Flags()) {
 		name, value, _ := strings.Cut(flag, "=")
 		if err := simulation.FlagSet.Set(name, value); err != nil {
@@ -247,7 +258,7 @@ func (o *adviseOptions) readScenario(cmd *cobra.Command, c *cli) (*scenario.Scen
 
 // simulationFlags returns the given flags that gossip simulate has too, as NAME=VALUE.
 func (o *adviseOptions) simulationFlags(fs *pflag.FlagSet) []string {
-	// The flag --topology belongs to the advice on a protocol.
+	// The topology is an argument of gossip simulate, and not a flag.
 	isTopology := func(flag string) bool { return strings.HasPrefix(flag, "topology=") }
 	given := slices.DeleteFunc(o.network.GivenFlags().Settings, isTopology)
 	for _, name := range []string{"preset", "membership", "seed"} {

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -90,6 +91,7 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 		chosenBy = "--membership " + membership
 	} else if given.IsGiven("fault") && preset.Name == "" {
 		membership = tuning.Membership() // the only membership that advise has formulas for
+		chosenBy = "--fault"
 	}
 
 	if strings.Contains(membership, ",") {
@@ -104,9 +106,7 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 	switch {
 	case info.Name == tuning.Membership() && !info.IsAdded:
 		if flag := firstChanged(fs, protocolAdviceFlags); flag != "" {
-			return false, problem.Usagef("--%s is for choosing a protocol, and cannot be used with --membership %s",
-				flag, tuning.Membership()).
-				WithHint("omit it; the goals of failure detection are --detect, --false-alarms and --pause")
+			return false, protocolFlagError(flag, chosenBy)
 		}
 		return true, nil
 	case info.Name != catalog.Static:
@@ -117,6 +117,18 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 	}
 
 	return false, refuseDetectionFlags(fs, given.IsGiven("membership"))
+}
+
+// protocolFlagError returns the error for a flag of the advice on a protocol, although the setting chosenBy has asked
+// for advice on failure detection.
+func protocolFlagError(flag, chosenBy string) error {
+	message := fmt.Sprintf("--%s is for choosing a protocol, and cannot be used with %s", flag, chosenBy)
+	if chosenBy == "--fault" {
+		return problem.Usagef("%s, which asks for advice on failure detection; "+
+			"to choose a protocol, give the fraction of crashed nodes as --crash", message)
+	}
+	return problem.Usagef("%s", message).
+		WithHint("omit it; the goals of failure detection are --detect, --false-alarms and --pause")
 }
 
 // refuseDetectionFlags returns an error if a flag for failure detection was given. Call it only if the membership is
@@ -132,7 +144,12 @@ func refuseDetectionFlags(fs *pflag.FlagSet, namesMembership bool) error {
 		return problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
 			catalog.Static).WithHint("use " + neededFlag)
 	}
-	return problem.Usagef("--%s applies only to advice on failure detection", flag).
+
+	reason := "advice on a protocol follows only from the graph, --loss, --crash and --reliability"
+	if slices.Contains(strings.Fields(latencyAdviceFlags), flag) {
+		reason = "the formulas of the protocols count rounds and packets, and assume one fixed latency"
+	}
+	return problem.Usagef("--%s applies only to advice on failure detection, because %s", flag, reason).
 		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol")
 }
 

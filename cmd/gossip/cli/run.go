@@ -67,6 +67,7 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 	}
 
 	opts.addFlags(cmd, settings.Run)
+	c.explainRefusals(cmd, settings.Run)
 	markTakesTopology(cmd)
 	opts.open.AddTo(cmd.Flags())
 	for _, name := range []string{"trace", "trace-hash"} {

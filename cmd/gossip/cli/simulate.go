@@ -68,6 +68,9 @@ distribution over the nodes or runs. JSON and CSV have all rows.
   gossip simulate --preset consul-lan -n 100 --fault 'crash 7 at 1s'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if !opts.ui {
+				c.warnUnused("no-browser listen", "without --ui")
+			}
 			if opts.merge {
 				return runMerge(cmd.Context(), c, opts, args)
 			}
@@ -89,6 +92,7 @@ distribution over the nodes or runs. JSON and CSV have all rows.
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.webUI.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
+	c.explainRefusals(cmd, settings.Simulate)
 	for _, name := range []string{"no-browser", "listen"} {
 		f := cmd.Flags().Lookup(name)
 		f.Usage = "with --ui: " + f.Usage
@@ -228,6 +232,8 @@ func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.D
 		return err
 	}
 
+	c.warnUnused("runs metrics metric chart baseline every-run trace-hash "+figureFlagNames, "with --ui")
+
 	// The page shows the notes on the run, so the terminal needs only those about the command line.
 	c.printNotes(d.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
 	return o.webUI.open(ctx, c, web.Options{}, query)
@@ -325,6 +331,11 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	isPlotRepeated := first >= 0 && slices.ContainsFunc(c.args[first+1:], isPlot)
 	if isPlotRepeated {
 		c.noteEach("only the last --plot is written, " + o.plot)
+	}
+
+	mayPlot := o.plot != "" || o.shard.Count > 0 // --merge may draw the plot of a shard
+	if d.Against.Setting != "" && o.Metric == "" && !mayPlot {
+		c.warn("--against has no effect without --plot")
 	}
 
 	if !o.Seed.Given {

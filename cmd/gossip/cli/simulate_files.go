@@ -77,8 +77,8 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 	case o.trace == "":
 		return nil
 	case o.Command == settings.Run:
-		return problem.Usagef("--trace works only in the simulator").
-			WithHint("gossip simulate --scenario FILE --trace FILE")
+		row, _ := simulateRow("trace")
+		return row.Refusal(o.Command)
 	case o.trace == "-":
 		return problem.Usagef("--trace cannot write to standard output (-)").
 			WithHint("the results go to standard output; give a file name for the trace")

@@ -36,6 +36,7 @@ The command returns when every node responds and is linked to its peers. If the 
 If a protocol is designed for more than 3 peers, the default topology has that many.
 --preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
 --scenario FILE starts the network that gossip simulate simulates with the same file, without its workload.
+If the file sets no latency or number of nodes, the defaults of this command apply, and a note names them.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.

@@ -38,8 +38,7 @@ func (g *Given) CheckCommand() error {
 	for _, f := range g.All {
 		isUnsupported := f.isGiven() && !f.For.Has(g.Command)
 		if isUnsupported && !f.isNeutral() {
-			return problem.Usagef("gossip %v does not support --%s", g.Command, f.Name).
-				WithHint(fmt.Sprintf("remove the setting, or use gossip %v", f.For&AllDrivers))
+			return f.Refusal(g.Command)
 		}
 	}
 	return CheckFaultNames(g.Flag("fault").Texts()...)

@@ -147,6 +147,11 @@ func (d Domain) parseAsTyped(text string) ([]Value, error) {
 	return values, d.checkDistinct(values)
 }
 
+// LooksLikeList reports whether a text has the commas of a list or the dots of a range.
+func LooksLikeList(text string) bool {
+	return strings.Contains(text, ",") || strings.Contains(text, "..")
+}
+
 // SplitList splits a list at its commas, except at the comma within a normal distribution such as normal:10ms,2ms.
 func SplitList(text string) []string { return listItem().FindAllString(text, -1) }
 

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -207,7 +208,7 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 	membership, _ := catalog.LookupMembership(g.Text("membership")) // if the membership is unknown, err says so
 	g.CompleteParamNames(membership, g.ProtocolName())
 	if err != nil {
-		return nil, g.ErrorAsTyped(err)
+		return nil, cmp.Or(g.refuseParamLists(), g.ErrorAsTyped(err))
 	}
 
 	declared := protocol.Params()
@@ -222,6 +223,16 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 			WithHint("omit the pairing parameter, or use gossip simulate --synchronous")
 	}
 	return protocol, nil
+}
+
+// refuseParamLists returns an error if a parameter has a list or a range.
+func (g *Given) refuseParamLists() error {
+	for _, p := range g.Params {
+		if LooksLikeList(p.Value) {
+			return problem.Usagef("--param %s=%s: %v", g.AsTyped(p.Name), p.Value, g.Command.OneValueError())
+		}
+	}
+	return nil
 }
 
 // ProtocolName returns the name that Protocol passes to the catalog. The name is empty if only a membership is given,

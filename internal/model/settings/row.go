@@ -99,6 +99,7 @@ type Row struct {
 	Example string // a value that has an effect, for hints and for the test of all rows
 
 	For      Command    // the commands that support the setting
+	WhyNot   []Reason   // why other commands refuse the setting, where the usual reason of its section does not fit
 	Everyday Command    // the commands whose --help lists the setting; gossip help lists all settings
 	Needs    []*Need    // the preconditions; if one is not met, the setting is refused
 	Wants    []*Need    // the conditions for an effect; if no point of a sweep meets them, the user gets a note

@@ -52,6 +52,7 @@ func latencyRows() []Row {
 			Neutral: "message",
 			Example: "link",
 			For:     Simulate | Advise,
+			WhyNot:  []Reason{{realNetworks, "real nodes draw a latency for each packet"}},
 			Needs:   []*Need{ContinuousTime},
 			Wants:   []*Need{randomLatency},
 			Set:     func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" },
@@ -90,6 +91,7 @@ func nodeDelayRows() []Row {
 			Example: "5ms",
 			For:     Starting | Fault,
 			Needs:   []*Need{ContinuousTime},
+			Wants:   []*Need{workToProcess},
 			Set:     func(n *Network, v Value) { n.Links.Processing = v.latency() },
 			Get:     func(n *Network) string { return n.Links.Processing.TextOrEmpty() },
 		},
@@ -141,6 +143,7 @@ func packetRows() []Row {
 			Domain:  Domain{parseOwn: parseBandwidths},
 			Example: "1Mbit",
 			For:     Simulate,
+			WhyNot:  []Reason{{realNetworks, "a real node limits only its total rate, which --upload sets"}},
 			Needs:   []*Need{ContinuousTime},
 			Set:     func(n *Network, v Value) { n.Links.Bandwidth = int64(v.Number) },
 		},
@@ -152,6 +155,7 @@ func packetRows() []Row {
 			Neutral: "false",
 			Example: "true",
 			For:     Simulate,
+			WhyNot:  []Reason{{realNetworks, "real links use TCP, which keeps packets in order"}},
 			Needs:   []*Need{ContinuousTime},
 			Wants:   []*Need{varyingLatency},
 			Set:     func(n *Network, v Value) { n.Links.Datagrams = v.isTrue() },
@@ -170,6 +174,7 @@ func roundRows() []Row {
 			Neutral:  "false",
 			Example:  "true",
 			For:      Simulate,
+			WhyNot:   noRounds,
 			Everyday: Simulate,
 			Set:      func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() },
 		},
@@ -180,6 +185,7 @@ func roundRows() []Row {
 			Domain:  Integers(0, 1_000_000),
 			Example: "1",
 			For:     Simulate,
+			WhyNot:  noRounds,
 			Needs:   []*Need{rounds, contacts},
 			Set:     func(n *Network, v Value) { n.Rounds.ConnectionLimit = v.Int() },
 		},
@@ -190,6 +196,7 @@ func roundRows() []Row {
 			Domain:  Integers(0, 1_000_000),
 			Example: "2",
 			For:     Simulate,
+			WhyNot:  noRounds,
 			Needs:   []*Need{rounds, contacts, limitToHunt},
 			Set:     func(n *Network, v Value) { n.Rounds.Hunt = v.Int() },
 		},
@@ -217,6 +224,9 @@ var (
 			hasDelayFault := n.Faults.MayHaveEffect(fault.DelaysPackets)
 			return n.Links.CanReorder() || hasDelayFault || slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
 		})
+
+	workToProcess = newNeed("%s has no effect, because it delays only messages, and there are none", "",
+		func(n *Network) bool { return n.Load.Count > 0 || n.HasWrites })
 
 	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
 		"",

@@ -19,6 +19,7 @@ func protocolRows() []Row {
 			Default:  catalog.DefaultProtocol,
 			Example:  "rumor",
 			For:      Starting | NodeProcess | Maelstrom,
+			WhyNot:   []Reason{{Advise, "it compares the protocols itself, and recommends one"}},
 			Everyday: Starting | NodeProcess | Maelstrom,
 			In:       []Override{{For: Maelstrom, Default: "dedup"}},
 		},
@@ -102,8 +103,12 @@ func protocolOptionRows() []Row {
 			Domain:  Between(DurationValue, "0s", "24h"),
 			Example: "3s",
 			For:     Sweeps,
-			Needs:   []*Need{settlingOrStatic},
-			Wants:   []*Need{settling},
+			WhyNot: []Reason{
+				{Compare | Advise, "it chooses the warm-up time of its runs itself"},
+				{StartNetwork, "it returns as soon as the nodes are ready"},
+			},
+			Needs: []*Need{settlingOrStatic},
+			Wants: []*Need{settling},
 			In: []Override{
 				{
 					For: Run,

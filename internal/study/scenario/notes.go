@@ -113,6 +113,11 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 // addNote adds a general note, unless the sweep has it already.
 func (w *Sweep) addNote(sentence string) { w.Notes.AddTexts(note.General, sentence) }
 
+// warnUnused adds the warning that a given setting has no effect.
+func (w *Sweep) warnUnused(sentence string) {
+	w.Notes.Add(note.Note{Text: sentence, Kind: note.Unused, Importance: note.Warning})
+}
+
 // appendNew appends the elements that a list does not have yet.
 func appendNew[T comparable](list []T, elements ...T) []T {
 	for _, each := range elements {
@@ -146,7 +151,7 @@ func (w *Sweep) noteWarmup(p Point) {
 	fact := "with protocol " + info.Name + ", " + info.WarmupNote
 	hasNoLaterMessages := load.Count == 1 || load.Interval == 0
 	switch {
-	case w.isComparison(): // it has no flag to leave out the first message
+	case w.isComparison(), w.isReal() && hasNoLaterMessages: // they have no flag to leave out the first message
 		w.addNote(fact)
 	case hasNoLaterMessages:
 		rate := settings.Decimal.Format(p.lightRate())

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
@@ -138,7 +137,7 @@ func (w *Sweep) checkObserverParams(requested []measure.Metric) error {
 		}
 		for _, p := range o.Params {
 			if w.Scenario.Params.Has(p.Name) {
-				w.Notes.AddTexts(note.Unused, fmt.Sprintf("%s has no effect, because %s", p.Name, reason))
+				w.warnUnused(fmt.Sprintf("%s has no effect, because %s", p.Name, reason))
 			}
 		}
 	}

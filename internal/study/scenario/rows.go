@@ -160,11 +160,15 @@ func (s *Scenario) runRows() []settings.Row {
 	}
 
 	runs := settings.Row{
-		Name:     "runs",
-		Help:     "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
-		Var:      flags.Int(&s.Runs, 0, 1, MaxRuns),
-		Example:  "2",
-		For:      settings.Sweeps,
+		Name:    "runs",
+		Help:    "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
+		Var:     flags.Int(&s.Runs, 0, 1, MaxRuns),
+		Example: "2",
+		For:     settings.Sweeps,
+		WhyNot: []settings.Reason{
+			{For: settings.Compare, Because: "it compares one real run with a fixed number of simulated ones"},
+			{For: settings.Advise, Because: "it chooses the number of runs for each check itself"},
+		},
 		Everyday: settings.Sweeps,
 		In:       []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}},
 	}
@@ -201,6 +205,9 @@ func (s *Scenario) runRows() []settings.Row {
 		Domain:  settings.Text("a time like 30s, or a number of rounds"),
 		Example: "9s",
 		For:     settings.Sweeps | settings.Advise,
+		WhyNot: []settings.Reason{
+			{For: settings.Compare, Because: "it waits until each message has spread, at most for --timeout"},
+		},
 		In: []settings.Override{
 			{
 				For:  settings.Advise,
@@ -208,10 +215,9 @@ func (s *Scenario) runRows() []settings.Row {
 			},
 			{
 				For: settings.Run,
-				Help: "maximum `time` to wait for the network to become idle " +
-					"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
-					"(default 30s, and for crashes as long as the membership may need); with " +
-					"--messages 0, the length of the run",
+				Help: "maximum `time` of a run, like 30s; if set, a run with a membership other than static " +
+					"continues until then (default: 30s after the last message and fault, and for crashes as long " +
+					"as the membership may need)",
 			},
 		},
 	}

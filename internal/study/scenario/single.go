@@ -100,9 +100,10 @@ func (w *Sweep) noteOtherDefaults() {
 		return
 	}
 
-	var names []string
+	var names, differences []string
 	if len(s.Topology) == 0 && !s.Supports("protocol") { // chooseProtocol will choose a grid
 		names = append(names, topologyKey)
+		differences = append(differences, "a grid instead of a random graph")
 	}
 	readsGraph := len(s.Topology) > 0 && s.Topology[0] == topology.File
 	for _, simulateFlag := range Simulation().All {
@@ -114,12 +115,14 @@ func (w *Sweep) noteOtherDefaults() {
 		usesDefault := !s.IsGiven(f.Name) && f.String() == f.Default
 		if defaultsDiffer && usesDefault {
 			names = append(names, f.Name)
+			differences = append(differences,
+				fmt.Sprintf("--%s %s instead of %s", f.Name, cmp.Or(f.Default, f.Neutral), simulateFlag.Default))
 		}
 	}
 
 	if names != nil {
-		w.addNote(fmt.Sprintf("the scenario does not set %s, so gossip %v uses other defaults than gossip simulate",
-			text.Or(names), s.Command))
+		w.addNote(fmt.Sprintf("the scenario does not set %s, so gossip %v uses other defaults than gossip simulate: %s",
+			text.Or(names), s.Command, text.And(differences)))
 	}
 }
 
@@ -152,7 +155,8 @@ func (s *Scenario) setPermanentFaults(setup *Setup) error {
 			return problem.AsUsage(err)
 		}
 		if !f.IsByzantine() || !f.IsPermanent() {
-			return problem.Usagef("fault %q: compare supports only drop, corrupt and lie, without times", text).
+			return problem.Usagef("fault %q: compare supports only drop, corrupt and lie, without times, "+
+				"because its two sides publish at different times", text).
 				WithHint("gossip run and gossip simulate take the same flags, and every fault")
 		}
 		setup.Faults = append(setup.Faults, f)

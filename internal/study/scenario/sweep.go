@@ -144,7 +144,9 @@ func (s *Scenario) readInputs() (inputs Setup, err error) {
 // even if that test fails.
 func (w *Sweep) check() error {
 	unused, err := w.Scenario.Check(w.networks()...)
-	w.Notes.AddTexts(note.Unused, unused...)
+	for _, sentence := range unused {
+		w.warnUnused(sentence)
+	}
 	w.noteSettings()
 	return err
 }

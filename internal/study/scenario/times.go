@@ -72,17 +72,25 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 		return nil
 	}
 
+	if settings.LooksLikeList(until) {
+		return problem.Usagef("--until %s: it takes one value, because all points of a sweep share their time limit",
+			until)
+	}
+
+	rounds, whole := settings.Whole.Parse(until)
 	if !s.IsSynchronous() {
 		d, err := time.ParseDuration(until)
 		if err != nil || d <= 0 || d > year {
-			return problem.Usagef("--until %s: it must be a positive duration of at most a year, like 30s",
-				until).WithHint("to give a number of rounds, add --synchronous")
+			invalid := problem.Usagef("--until %s: it must be a positive duration of at most a year, like 30s", until)
+			if whole && rounds > 0 && s.Supports("synchronous") {
+				return invalid.WithHint("to give a number of rounds, add --synchronous")
+			}
+			return invalid
 		}
 		setup.Until = d
 		return nil
 	}
 
-	rounds, whole := settings.Whole.Parse(until)
 	if !whole || rounds < 1 || rounds > maxRounds {
 		return problem.Usagef("--until %s: with --synchronous it must be a number of rounds from 1 to %d",
 			until, maxRounds)

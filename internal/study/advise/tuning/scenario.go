@@ -157,5 +157,8 @@ func (q Question) unusedNotes() (notes []string) {
 			notes = append(notes, "--"+f.Name+" has no effect without --fault")
 		}
 	}
+	for _, p := range q.protocolParams {
+		notes = append(notes, "--param "+p.Name+" has no effect without --fault")
+	}
 	return slices.Compact(notes)
 }

@@ -84,7 +84,9 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 
 	a = n.newAdvice(o)
 	a.Notes = whole.Notes.StartingWith(note.Graph, note.Latency, note.Param, note.Refused)
-	a.Notes.AddTexts(note.Unused, q.unusedNotes()...)
+	for _, sentence := range q.unusedNotes() {
+		a.Notes.Add(note.Note{Text: sentence, Kind: note.Unused, Importance: note.Warning})
+	}
 	var incident *replayer
 	if len(q.Faults) > 0 {
 		if incident, err = n.newReplayer(ctx, whole, o); err != nil {
