@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -79,7 +80,8 @@ func isRefusedList(invalid *pflag.InvalidValueError) bool {
 
 	items := strings.Split(strings.ReplaceAll(invalid.GetValue(), "..", ","), ",")
 	last, _, _ := strings.Cut(items[len(items)-1], ":") // only the last value is sure to have its unit
-	return flag.Value.Set(last) == nil
+	hasThousands := settings.DomainOf(settings.Whole).ThousandsError(invalid.GetValue()) != nil
+	return flag.Value.Set(last) == nil || (hasThousands && flag.Value.Type() == "int")
 }
 
 // listRefusal returns the error for a list that was given to a flag that takes one value.
@@ -88,6 +90,8 @@ func listRefusal(command settings.Command, flag, list string) error {
 	if command.Has(settings.Sweeps) {
 		reason = errors.New("it takes one value, which applies to all points of a sweep")
 	}
+
+	reason = cmp.Or(settings.DomainOf(settings.Whole).ThousandsError(list), reason)
 	return problem.Usagef("invalid value %q for --%s: %v", list, flag, reason)
 }
 

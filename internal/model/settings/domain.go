@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -30,6 +31,8 @@ type Domain struct {
 	spell func(word string) string
 	// numbers is the domain of the ranges, such as 1..5, that a domain of words also accepts. It may be nil.
 	numbers *Domain
+	// hasUniform means that a range without a step, such as 5ms..20ms, is one word: a uniform distribution.
+	hasUniform bool
 	// parseOwn, unless it is nil, replaces Parse. It is for values that have their own syntax for lists.
 	parseOwn func(text string) ([]Value, error)
 	// hasOwnCommas reports whether the commas of a text are part of one value, instead of separating the values of a
@@ -117,11 +120,14 @@ func withoutValue(err error, text string) error {
 // Parse reads the values of a setting: a single value, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
 // ranges in it (1,2,5..8). The step between whole numbers is 1 by default; other numbers need a step. A range
 // includes its end if a whole number of steps leads there. Numbers that are invalid without a unit take the unit of the
-// last value (10,20ms).
+// last value (10,20ms). A list that is valid as it stands is read literally; see Clarify.
 func (d Domain) Parse(text string) ([]Value, error) {
 	values, err := d.parseAsTyped(text)
 	if err != nil {
-		return d.parseWithFinalUnit(text, err)
+		values, err = d.parseWithFinalUnit(text, err)
+	}
+	if err != nil {
+		return nil, cmp.Or(d.ThousandsError(text), err)
 	}
 	return values, nil
 }
@@ -198,13 +204,14 @@ func (d Domain) Same(a, b string) bool {
 // parsePiece reads one value or one range.
 func (d Domain) parsePiece(text string) ([]Value, error) {
 	low, rest, isRange := strings.Cut(text, "..")
+	isUniform := d.hasUniform && !strings.Contains(rest, ":")
 	switch {
 	case isRange && d.kind.isNumeric():
 		return d.parseRange(text, low, rest)
-	case isRange && d.numbers != nil:
+	case isRange && d.numbers != nil && !isUniform:
 		values, err := d.numbers.parseRange(text, low, rest)
 		for i := range values {
-			values[i] = Value{Text: values[i].Text, Kind: d.kind} // the numbers become words of this domain
+			values[i] = Value{Text: values[i].Shown(), Kind: d.kind} // the numbers become words of this domain
 		}
 		return values, err
 	}
@@ -266,6 +273,9 @@ func (d Domain) parseWord(typed string) (Value, error) {
 	return Value{Text: word, Kind: d.kind}.typedAs(typed), nil
 }
 
+// errNoStep is a part of the error for a range that lacks only its step.
+var errNoStep = errors.New("needs a step")
+
 // parseRange reads the text low..high or low..high:step. low and rest are the parts before and after the dots.
 func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	high, stepText, hasStep := strings.Cut(rest, ":")
@@ -299,7 +309,7 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	switch {
 	case step == 0 && length > 0:
 		tenth := d.kind.formatLike(length/10, high)
-		return nil, fmt.Errorf("%s needs a step, like %s..%s:%s", text, low, high, tenth)
+		return nil, fmt.Errorf("%s %w, like %s..%s:%s", text, errNoStep, low, high, tenth)
 	case step == 0:
 		return nil, fmt.Errorf("%s needs a step, like %s..%s:STEP", text, low, high)
 	case length < 0:

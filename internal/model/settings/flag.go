@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -82,6 +83,12 @@ func (f *Flag) Set(arg string) (err error) {
 	return err
 }
 
+// Replace is like Set, but discards the list that the flag has so far.
+func (f *Flag) Replace(arg string) error {
+	f.Text = ""
+	return f.Set(arg)
+}
+
 // hasOwnCommas reports whether the text so far is one value that may contain commas, such as classes of --upload.
 func (f *Flag) hasOwnCommas() bool {
 	return f.Domain.hasOwnCommas != nil && f.Domain.hasOwnCommas(f.Text)
@@ -99,7 +106,7 @@ func (f *Flag) parse(arg string) ([]Value, error) {
 
 	values, err := f.Domain.Parse(arg)
 	if len(values) > 1 && !f.IsList() {
-		return nil, f.command.OneValueError()
+		return nil, cmp.Or(f.Domain.ThousandsError(arg), f.command.OneValueError())
 	}
 	return values, err
 }

@@ -19,7 +19,19 @@ import (
 const latencyNoun = "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms"
 
 // latencies returns the domain of latency distributions.
-func latencies() Domain { return Domain{noun: latencyNoun, canonical: canonicalLatency} }
+func latencies() Domain {
+	return Domain{noun: latencyNoun, canonical: canonicalLatency, numbers: new(delays()), hasUniform: true}
+}
+
+// latenciesOrSources is like latencies, but also has each LatencySource.
+func latenciesOrSources() Domain {
+	d := latencies()
+	d.canonical = canonicalLatencyOrSource
+	return d
+}
+
+// delays returns the domain of constant latencies.
+func delays() Domain { return Between(DurationValue, "0s", "1h") }
 
 // canonicalLatencyOrSource is like canonicalLatency, but also accepts a LatencySource.
 func canonicalLatencyOrSource(arg string) (string, error) {
@@ -34,7 +46,7 @@ func delayDomain(distributions Domain) Domain {
 		if slices.ContainsFunc(SplitList(arg), isDistribution) {
 			return distributions.parseAsTyped(arg)
 		}
-		return Between(DurationValue, "0s", "1h").parseAsTyped(arg)
+		return delays().parseAsTyped(arg)
 	}}
 }
 
@@ -56,13 +68,12 @@ func parseUploads(arg string) ([]Value, error) {
 		return rates().parseAsTyped(arg)
 	}
 
-	separator := ","
-	if hasClasses {
-		separator = ";"
+	if !hasClasses {
+		return Domain{noun: rates().noun, canonical: checkUpload, numbers: new(rates())}.parseAsTyped(arg)
 	}
 
 	var values []Value
-	for setting := range strings.SplitSeq(arg, separator) {
+	for setting := range strings.SplitSeq(arg, ";") {
 		setting = strings.TrimSpace(setting)
 		if _, err := ParseUpload(setting); err != nil {
 			return nil, err
@@ -70,6 +81,12 @@ func parseUploads(arg string) ([]Value, error) {
 		values = append(values, Value{Text: setting})
 	}
 	return values, DomainOf(WordValue).checkDistinct(values)
+}
+
+// checkUpload validates a value of --upload, and keeps its spelling.
+func checkUpload(text string) (string, error) {
+	_, err := ParseUpload(text)
+	return text, err
 }
 
 // canonicalLatency returns the one form that all spellings of a latency share.

@@ -18,7 +18,7 @@ func latencyRows() []Row {
 			Name: "latency",
 			Help: distributions + world + ", or from the graph file: edges (each edge's number) or " +
 				"geo (the distance between the nodes); with a matrix, the delay within a region",
-			Domain:   Domain{noun: latencyNoun, canonical: canonicalLatencyOrSource},
+			Domain:   latenciesOrSources(),
 			Neutral:  "0s",
 			Example:  "7ms",
 			For:      AllDrivers | Fault | Advise,

@@ -89,32 +89,45 @@ var rangeStart = regexp.MustCompile(`(^|,)\s*([0-9]+(?:\.[0-9]+)?)\.\.`)
 
 // parseFaultAxis reads the values of a list or a range in a fault.
 func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
-	switch q := sweep.Quantity; {
-	case q == fault.FractionOfNodes, q == fault.Loss:
+	if sweep.Quantity == fault.FractionOfNodes || sweep.Quantity == fault.Loss {
 		return parsePercentages(sweep.Text)
-	case q == fault.ChoiceOfNodes:
-		return settings.Words("random or hubs", fault.Random, fault.Hubs).Parse(sweep.Text)
-	case q == fault.Factor, q == fault.Value:
-		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
-	case q == fault.Delay:
-		return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
-	case !q.IsTime(): // a count of nodes, or a node ID
-		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
-	case s.IsSynchronous(): // a time, in rounds
-		return settings.DomainOf(settings.Whole).Called("a whole number of rounds").Parse(sweep.Text)
 	}
-	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
+
+	domain := s.faultDomain(sweep.Quantity)
+	return domain.Parse(s.clarify("in --fault, ", sweep.Text, domain))
+}
+
+// faultDomain returns the domain of a quantity that is not a percentage.
+func (s *Scenario) faultDomain(q fault.Quantity) settings.Domain {
+	switch {
+	case q == fault.ChoiceOfNodes:
+		return settings.Words("random or hubs", fault.Random, fault.Hubs)
+	case q == fault.Factor, q == fault.Value:
+		return settings.DomainOf(settings.Decimal)
+	case q == fault.Delay:
+		return settings.DomainOf(settings.DurationValue)
+	case !q.IsTime(): // a count of nodes, or a node ID
+		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes))
+	case s.IsSynchronous(): // a time, in rounds
+		return settings.DomainOf(settings.Whole).Called("a whole number of rounds")
+	}
+	return settings.DomainOf(settings.DurationValue)
 }
 
 // parsePercentages reads fractions of nodes or packets. The percent sign of the last value applies to the numbers
-// before it, except to those between 0 and 1, which flags such as --loss read as fractions. In any case, 0 and the
-// start of a range may omit their sign.
+// before it. Faults take no plain fractions, so a list is refused if --loss might read such a number in it. In any
+// case, 0 and the start of a range may omit their sign.
 func parsePercentages(list string) ([]settings.Value, error) {
+	percentages := settings.Between(settings.Share, "0", "1").Called("a percentage from 0% to 100%")
 	list = rangeStart.ReplaceAllString(list, "$1$2%..") // 10..50% becomes 10%..50%
+	list, _ = percentages.Clarify(list)
+	asInFlags, _ := percentages.Parse(list)
+
 	list, bare := settings.WithFinalUnit(list)
+	values, err := percentages.Parse(list)
 	for _, number := range bare {
 		x, _ := strconv.ParseFloat(number, 64) // WithFinalUnit returns only numbers
-		if 0 < x && x < 1 {
+		if 0 < x && x < 1 && !slices.Equal(values, asInFlags) {
 			return nil, fmt.Errorf("%s is ambiguous, because it may be a fraction or a percentage; "+
 				"give each number a percent sign, as in %s", number, list)
 		}
@@ -127,7 +140,7 @@ func parsePercentages(list string) ([]settings.Value, error) {
 			return nil, fmt.Errorf("%q needs a percent sign, as in %s%%", number, number)
 		}
 	}
-	return settings.Between(settings.Share, "0", "1").Called("a percentage from 0% to 100%").Parse(list)
+	return values, err
 }
 
 // FaultAxisNamed returns the axis of that name, if it belongs to a fault.

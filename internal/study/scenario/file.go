@@ -37,6 +37,7 @@ type scenarioFile struct {
 	flags    *pflag.FlagSet
 	scenario *Scenario
 	skipped  []string // the keys that the command does not use
+	isStored bool     // the file has earlier results
 	inputs   []Input  // the input files that the JSON of earlier results lists; nil for TOML
 }
 
@@ -53,6 +54,7 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 	decode := file.decodeTOML
 	if isJSON(content) {
 		decode = file.decodeResults
+		file.isStored = true
 	}
 	values, keys, err := decode()
 	if err != nil {
@@ -243,6 +245,10 @@ func (f *scenarioFile) setParam(name string, value any) error {
 
 // set sets a flag to a text. Its error names the key of the file that the text came from.
 func (f *scenarioFile) set(key, flag, text string) error {
+	if f.isStored {
+		f.scenario.storedFlags = append(f.scenario.storedFlags, "--"+flag+" "+text)
+	}
+
 	err := f.flags.Set(flag, text)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		err = flags.ExplainError(f.flags.Lookup(flag), errors.Unwrap(invalid))

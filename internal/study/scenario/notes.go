@@ -21,6 +21,7 @@ import (
 func (w *Sweep) noteSettings() {
 	s := w.Scenario
 	w.Notes.AddTexts(note.Arguments, s.InputNotes...)
+	w.Notes.Add(s.listNotes...)
 	w.Notes.AddTexts(note.Graph, w.File.Note())
 	w.noteLatencies()
 	w.Notes.AddTexts(note.Default, s.Preset.Notes...)

@@ -168,8 +168,7 @@ func (s *Scenario) ExpandTextbookNames() error {
 	}
 
 	s.InputNotes = append(s.InputNotes, expansion.Note)
-	f.Text = "" // otherwise Set would append to the old list
-	protocolErr := f.Set(expansion.Protocol)
+	protocolErr := f.Replace(expansion.Protocol)
 	paramErr := s.FlagSet.Set("param", expansion.Param)
 	return cmp.Or(protocolErr, paramErr)
 }
@@ -262,6 +261,7 @@ func (s *Scenario) protocolParamAxis(given param.Setting) (Axis, error) {
 
 // paramAxis reads the values of a given parameter. owner names what declares it, as in "protocol rumor".
 func (s *Scenario) paramAxis(given param.Setting, declared param.Param, owner string) (Axis, error) {
+	given.Value = s.clarifyParam(given.Name, settings.ParamDomain(declared))
 	if declared.Unit == "percent" { // the values are parsed as whole numbers, so 10% must become 10
 		given.Value = strings.ReplaceAll(given.Value, "%", "")
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/note"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/measure"
@@ -31,6 +32,8 @@ type Scenario struct {
 	InputNotes   []string          // notes on how names and input files were read, and what was left out
 	writtenPaths map[string]string // maps resolved paths to the paths as written; see asWritten
 	hasFile      bool              // a scenario file was read
+	storedFlags  []string          // the flags that earlier results have set, each as "--NAME VALUE"
+	listNotes    note.List         // how the lists with several readings were read
 	against      string            // the value of --against
 	baseline     string            // the values of --baseline
 
@@ -76,8 +79,9 @@ func (s *Scenario) sizes() []settings.Value { return s.Flag(nodesFlag).Values }
 // decide the topology or its size.
 func (s *Scenario) complete() error {
 	commandErr := s.CheckCommand()
+	listErr := s.clarifyFlags()
 	presetErr := s.Preset.SetFlags(s.Given)
-	if err := cmp.Or(commandErr, presetErr); err != nil {
+	if err := cmp.Or(commandErr, listErr, presetErr); err != nil {
 		return err
 	}
 

@@ -82,6 +82,8 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
+	given.updateParams(s.Params) // s.axes has clarified their lists
+
 	if err := s.resolveOrigins(axes); err != nil {
 		return nil, err
 	}

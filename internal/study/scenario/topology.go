@@ -81,7 +81,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		return []Axis{kinds}, s.explainMisplaced(problem.AsUsage(err))
 	}
 
-	argument, err := argumentAxis(kind, s.Topology)
+	argument, err := s.argumentAxis(kind, s.Topology)
 	return []Axis{kinds, argument}, s.explainMisplaced(err)
 }
 
@@ -142,7 +142,7 @@ func isTopology(name string) bool {
 }
 
 // argumentAxis returns the axis of the positional parameter of a topology. args is TOPOLOGY PARAM.
-func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
+func (s *Scenario) argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
 	takesNoParam := i < 0
 	if takesNoParam || len(args) > 2 {
@@ -155,7 +155,8 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 		return Axis{Name: "path", Values: []settings.Value{{Text: args[1]}}}, nil
 	}
 
-	axis, err := NewAxis(topologyParamName(param.Name), args[1], topologyParamDomain(param))
+	list := s.clarify("topology "+args[0]+" ", args[1], topologyParamDomain(param))
+	axis, err := NewAxis(topologyParamName(param.Name), list, topologyParamDomain(param))
 	if err != nil {
 		// If the whole argument is one invalid value, Domain.Parse only says "it must be ...". Its other errors
 		// already show the value.

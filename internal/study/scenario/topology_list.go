@@ -68,7 +68,7 @@ func cutTopologyParam(text string) (name, value string) {
 func (s *Scenario) topologyListAxis(list string) (Axis, error) {
 	var entries []string
 	for _, entry := range splitTopologyList(list) {
-		expanded, err := expandTopologyEntry(entry)
+		expanded, err := s.expandTopologyEntry(entry)
 		if err != nil {
 			return Axis{}, err
 		}
@@ -102,7 +102,7 @@ func splitTopologyList(list string) (entries []string) {
 }
 
 // expandTopologyEntry checks an entry of a list, and returns one entry for each value of its parameter.
-func expandTopologyEntry(entry string) (expanded []string, _ error) {
+func (s *Scenario) expandTopologyEntry(entry string) (expanded []string, _ error) {
 	if strings.TrimSpace(entry) == "" || strings.HasSuffix(entry, ",") {
 		return []string{entry}, nil // newTopologyAxis reports the empty value
 	}
@@ -117,7 +117,7 @@ func expandTopologyEntry(entry string) (expanded []string, _ error) {
 		return []string{name}, problem.AsUsage(err)
 	}
 
-	argument, err := argumentAxis(kind, []string{name, given})
+	argument, err := s.argumentAxis(kind, []string{name, given})
 	for _, v := range argument.Values {
 		expanded = append(expanded, name+" "+v.Text)
 	}
