@@ -46,7 +46,7 @@ type presetChoice struct {
 	Name     string            `json:"name"`
 	Summary  string            `json:"summary"`
 	Settings map[string]string `json:"settings"` // the topology and the flags of the preset
-	Latency  string            `json:"latency"`  // see form.PresetLatency
+	Latency  string            `json:"latency"`  // see scenario.Preset
 	About    []string          `json:"about"`    // paragraphs about the sources of the preset, and what it leaves out
 }
 
@@ -83,7 +83,7 @@ func newMenus(isSite bool) menus {
 			Name:     p.Name,
 			Summary:  p.Summary,
 			Settings: settings,
-			Latency:  form.PresetLatency(p.Name),
+			Latency:  p.Latency,
 			About:    aboutPreset(p),
 		})
 	}

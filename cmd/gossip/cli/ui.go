@@ -13,7 +13,6 @@ import (
 	"gossip/internal/real/proc"
 	"gossip/internal/study/scenario"
 	"gossip/internal/web"
-	"gossip/internal/web/form"
 	"gossip/internal/web/lesson"
 	"gossip/internal/web/recording"
 )
@@ -108,13 +107,14 @@ func newUICommand(c *cli) *cobra.Command {
 // firstView returns the URL query with which the web UI opens, or nil for its first screen. hasNetworkFlag says whether
 // --network was given.
 func firstView(c *cli, chosen lessonChoice, preset string, hasNetworkFlag bool) url.Values {
+	system, _ := scenario.LookupPreset(preset) // the zero Preset if none is given
 	switch {
 	case chosen.path != "":
 		return url.Values{"show": {"lesson"}, "lesson": {lesson.FileID}}
 	case chosen.number > 0:
 		return url.Values{"show": {"lesson"}, "lesson": {chosen.String()}}
-	case form.PresetLatency(preset) != "":
-		return url.Values{"preset": {preset}, "latency": {form.PresetLatency(preset)}}
+	case system.Latency != "":
+		return url.Values{"preset": {preset}, "latency": {system.Latency}}
 	case preset != "":
 		return url.Values{"preset": {preset}}
 	}

@@ -15,6 +15,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
+	"gossip/internal/model/settings"
 )
 
 // presetFiles holds a scenario file for each preset. The first line of a file is a comment with the summary. A file has
@@ -31,6 +32,10 @@ type Preset struct {
 	Topology string          // TOPOLOGY [PARAM]; "" if the preset sets no topology
 	Flags    []param.Setting // the flags, in the order of the file
 	Params   []param.Setting // the parameters; those of the membership have their full names
+
+	// Latency is "world" for a worldwide network, and otherwise "". It is not among the Flags, because it only replaces
+	// a default; see ReplacesLatency.
+	Latency string
 }
 
 // Presets returns all presets, ordered by name. The caller must not change their Flags or Params.
@@ -61,6 +66,8 @@ func parsePreset(name, content string) Preset {
 		switch {
 		case key[0] == topologyKey:
 			p.Topology = value
+		case key[0] == "latency" && value == string(settings.FromWorld):
+			p.Latency = value
 		case key[0] != paramsKey:
 			p.Flags = append(p.Flags, param.Setting{Name: key[0], Value: value})
 		case len(key) > 1: // a parameter, such as params.k; this skips the key of the [params] table itself

@@ -128,5 +128,5 @@ func TestThePageGetsThePresetInPlaceOfItsSettings(t *testing.T) {
 	require.NoError(t, err)
 	settings := d.PageSettings()
 	maps.DeleteFunc(settings, func(_ string, values []string) bool { return len(values) == 0 })
-	assert.Equal(t, []string{"num-nodes", "preset", "seed"}, slices.Sorted(maps.Keys(settings)))
+	assert.Equal(t, []string{"latency", "num-nodes", "preset", "seed"}, slices.Sorted(maps.Keys(settings)))
 }

@@ -81,7 +81,8 @@ func (s *Scenario) complete() error {
 	commandErr := s.CheckCommand()
 	listErr := s.clarifyFlags()
 	presetErr := s.Preset.SetFlags(s.Given)
-	if err := cmp.Or(commandErr, listErr, presetErr); err != nil {
+	latencyErr := s.usePresetLatency()
+	if err := cmp.Or(commandErr, listErr, presetErr, latencyErr); err != nil {
 		return err
 	}
 

@@ -142,9 +142,9 @@ func withPreset(settings url.Values, name string) url.Values {
 	}
 
 	// Set the latency that goes with the new preset, or else remove the latency that came with the former preset.
-	formerLatency := PresetLatency(presetOf(settings).Name)
-	if latency := PresetLatency(preset.Name); latency != "" {
-		changed.Set("latency", latency)
+	formerLatency := presetOf(settings).Latency
+	if preset.Latency != "" {
+		changed.Set("latency", preset.Latency)
 	} else if changed.Get("latency") == formerLatency {
 		delete(changed, "latency")
 	}

@@ -1,7 +1,6 @@
 package form
 
 import (
-	"fmt"
 	"net/url"
 	"os"
 	"slices"
@@ -16,6 +15,7 @@ import (
 // its metrics.
 func Commands(settings url.Values) (commands []string) {
 	for _, side := range Sides(settings) {
+		side = withExplicitLatency(side)
 		flags := flagWords(with(side, "runs", "1"))
 		words := append(commandWords(side), flags...)
 		commands = append(commands, strings.Join(words, " "))
@@ -25,18 +25,13 @@ func Commands(settings url.Values) (commands []string) {
 
 // commandWords returns the part of a run's command that precedes the flags: the program and the topology.
 func commandWords(side url.Values) []string {
-	graph := scenario.SplitTopology(side.Get("topology"))
-	program := Program()
-	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file, so one is piped to it
-		content := ""
-		if len(graph) > 0 {
-			content = fmt.Sprintf("topology = %q", side.Get("topology"))
-		}
-		return []string{"echo", text.ShellWord(content), "|", program, "run", "/dev/stdin"}
+	command := "simulate"
+	if UsesProcesses(side) {
+		command = "run"
 	}
 
-	words := []string{program, "simulate"}
-	for _, word := range graph {
+	words := []string{Program(), command}
+	for _, word := range scenario.SplitTopology(side.Get("topology")) {
 		words = append(words, text.ShellWord(word))
 	}
 	return words

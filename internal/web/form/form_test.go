@@ -190,8 +190,7 @@ func TestCommands(t *testing.T) {
 	assert.Equal(t, []string{
 		"gossip simulate random 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' " +
 			"--signed --seed 3 --runs 1",
-		`echo 'topology = "random 3"' | gossip run /dev/stdin -n 16 --protocol rumor --param k=2 --signed=false ` +
-			"--seed 3 --runs 1",
+		"gossip run random 3 -n 16 --protocol rumor --param k=2 --signed=false --seed 3 --runs 1",
 	}, Commands(parse(t, "protocol=rumor&param=k=2&fault=crash 30% at 0s&signed=true&"+
 		"right.processes=true&right.fault=&right.signed=false")))
 }

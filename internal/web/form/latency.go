@@ -1,6 +1,7 @@
 package form
 
 import (
+	"net/url"
 	"strings"
 )
 
@@ -11,13 +12,13 @@ const (
 	latencySource = "latency.source" // the name of a second control for --latency
 )
 
-// PresetLatency returns the value of --latency that the page adds when the user chooses a preset, or "". The
-// presets of worldwide networks set no latency, and with usualLatency they would seem much faster than they are.
-func PresetLatency(preset string) string {
-	if preset == "bitcoin" || preset == "ethereum" {
-		return worldLatency
+// withExplicitLatency returns the flags of a run for a command line. A URL without a latency always means usualLatency,
+// whereas a command would use the latency of the preset.
+func withExplicitLatency(side url.Values) url.Values {
+	if presetOf(side).ReplacesLatency(side.Get) {
+		return with(side, "latency", usualLatency)
 	}
-	return ""
+	return side
 }
 
 // latencySources returns the values of --latency that give each link its own latency. They are called sources, and

@@ -48,6 +48,7 @@ func UsesProcesses(side url.Values) bool { return side.Get("processes") == "true
 
 // Words returns the flags of a run as arguments of gossip simulate.
 func Words(side url.Values) []string {
+	side = withExplicitLatency(side)
 	words := scenario.SplitTopology(side.Get("topology"))
 	for _, name := range flagNames(side) {
 		for _, value := range side[name] {
