@@ -92,7 +92,9 @@ func newAdviseCommand(c *cli) *cobra.Command {
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			opts.network.Topology = scenario.NormalizeTopology(args)
+			if len(args) > 0 { // the advice chooses the topology if it is nil
+				opts.network.Topology = scenario.NormalizeTopology(args)
+			}
 			return opts.run(cmd, c)
 		},
 		ValidArgsFunction: completeAdvisedTopology,

@@ -22,8 +22,13 @@ func readAdvisedTopology(name string) (string, error) {
 // setAdvisedTopology passes the arguments TOPOLOGY [PARAM] to the flags that advice on a protocol has for them.
 func setAdvisedTopology(fs *pflag.FlagSet, args []string) error {
 	names := []string{"topology", "degree"}
-	if typed := strings.Join(args, " "); settings.LooksLikeList(typed) {
+	typed := strings.Join(args, " ")
+	if settings.LooksLikeList(typed) {
 		return problem.Usagef("topology %s: %v", typed, settings.Advise.OneValueError())
+	}
+	if _, isNumber := settings.Whole.Parse(typed); isNumber {
+		return problem.Usagef("unexpected argument %q for advise", typed).
+			WithHint("to set the number of nodes, write -n " + typed)
 	}
 	if len(args) > len(names) {
 		return problem.Usagef("unexpected argument %q for advise", args[len(names)])

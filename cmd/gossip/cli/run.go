@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/internal/model/settings"
-	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
 
@@ -92,9 +91,6 @@ func (o *simulateOptions) readForRun(ctx context.Context, c *cli, args []string)
 
 	if o.IsGiven("trace-hash") {
 		c.warn("--trace-hash has no effect, because only the simulator repeats its events exactly")
-	}
-	if o.file != "" && o.Preset.Name == "" { // the file describes the same network as in a simulation
-		o.SetDefaultNodes(scenario.SimulatedNodes)
 	}
 	return nil
 }

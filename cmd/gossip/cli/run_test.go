@@ -162,6 +162,7 @@ func TestRunAnnouncesManyProcesses(t *testing.T) {
 		if nodes != "" {
 			require.NoError(t, cmd.Flags().Set("num-nodes", nodes))
 		}
+		require.NoError(t, opts.ReadFile("s.toml", []byte("seed = 1")))
 		d, err := opts.design()
 		require.NoError(t, err)
 		c := newCLI(newTestStreams(nil).streams)

@@ -345,6 +345,11 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	hasHead := c.output == outputText && o.shard.Count == 0
 	switch {
 	case hasHead: // the head of the text has the adaptations and the readings
+		for _, n := range d.Notes.Only(note.Arguments) {
+			if n.IsWarning() { // a misread list should be noticed before its runs are made
+				c.printNote(n)
+			}
+		}
 	case c.wantsJSON():
 		// A script may never look at the notes in the JSON, so the notes that affect every result are printed too.
 		notes := d.Notes.Without(note.General, note.Model, note.Graph, note.Data)

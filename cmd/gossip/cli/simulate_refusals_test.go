@@ -75,7 +75,7 @@ func TestFlagsWithoutEffectGetAWarning(t *testing.T) {
 	for line, flag := range map[string]string{
 		simulate + "--no-browser":                              "--no-browser",
 		simulate + "--protocol dedup --relays 2":               "--relays",
-		simulate + "--protocol pushsum --processing-delay 5ms": "--processing-delay",
+		simulate + "--messages 0 --processing-delay 5ms":       "--processing-delay",
 		simulate + "--loss 0,1% --against loss":                "--against",
 		"advise --theory --seed 2":                             "--seed",
 		"advise --theory --membership swim --param linger=5ms": "--param linger",

@@ -141,7 +141,7 @@ func (d Domain) parseWithFinalUnit(list string, asTyped error) ([]Value, error) 
 	// If all items are valid, the mistake is in the list as a whole, such as a value that is listed twice.
 	hasInvalidItem := slices.ContainsFunc(SplitList(list), func(item string) bool { return !isValid(item) })
 	switch {
-	case errors.Is(err, errNoStep):
+	case errors.Is(err, errNoStep) && !errors.Is(asTyped, errNoStep):
 		return nil, err
 	case err != nil, !hasInvalidItem:
 		return nil, asTyped

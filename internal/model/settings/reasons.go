@@ -40,6 +40,8 @@ func (s Section) usualReasons() []Reason {
 			{StartNetwork, "it only starts the nodes; gossip send-message and gossip bench publish messages"},
 			{Advise, "it chooses the workload of its simulations itself"},
 		}
+	case StorageSection:
+		return []Reason{{Measuring | Advise, "its nodes store data only for the length of a run"}}
 	case RunSection:
 		return []Reason{{StartNetwork, "it starts one network, which runs until gossip stop-network"}}
 	case OutputSection:

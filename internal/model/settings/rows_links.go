@@ -225,8 +225,11 @@ var (
 			return n.Links.CanReorder() || hasDelayFault || slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
 		})
 
-	workToProcess = newNeed("%s has no effect, because it delays only messages, and there are none", "",
-		func(n *Network) bool { return n.Load.Count > 0 || n.HasWrites })
+	workToProcess = newNeed("%s has no effect, because the run has no messages or writes to process", "",
+		func(n *Network) bool {
+			mayHaveOtherWork := n.Protocol == nil || !Spreading.Holds(n) || n.Protocol.HasUsersCode()
+			return mayHaveOtherWork || MessagesOrWrites.Holds(n)
+		})
 
 	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
 		"",

@@ -90,7 +90,7 @@ func TestParseRefuses(t *testing.T) {
 		{"too many in all", DomainOf(Whole), "1..9999,20000..20001", "more than 10000 values"},
 		{"twice", DomainOf(Whole), "1,1e0", "1 is listed twice"},
 		{"twice, as it was typed", DomainOf(Decimal), "0.1,0.2,0.1", "0.1 is listed twice"},
-		{"twice, once in percent", DomainOf(Share), "0.02,2%", "0.02 is listed twice: 2% is the same"},
+		{"twice, once in percent", DomainOf(Share), "2%,0.02", "2% is listed twice: 0.02 is the same"},
 		{"percent of no whole", DomainOf(Decimal), "50%", "it must be a number"},
 		{"twice in two forms", DomainOf(Decimal), "0.1,0.10", "0.1 is listed twice: 0.10 is the same"},
 		{"twice with an exponent", DomainOf(Decimal), "0.1,1e-1", "0.1 is listed twice: 1e-1 is the same"},

@@ -68,6 +68,9 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 	}
 
 	s.hasFile = true
+	if s.Command == settings.Run && s.Preset.Name == "" { // the file describes the same network as in a simulation
+		s.SetDefaultNodes(SimulatedNodes)
+	}
 	if file.skipped != nil {
 		s.InputNotes = append(s.InputNotes,
 			fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))

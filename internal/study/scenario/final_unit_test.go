@@ -18,13 +18,14 @@ func TestTheFinalUnitOfAList(t *testing.T) {
 		{"--fault", "crash 10,20%", []float64{0.1, 0.2}},
 		{"--fault", "cut 1 -> rest by 20,50%", []float64{0.2, 0.5}},
 		{"--fault", "crash 2 at 1,2s", []float64{1, 2}},
+		{"--loss", "0.5,2%", []float64{0.005, 0.02}},
 		{"--loss", "0,10,20%", []float64{0, 0.1, 0.2}},
 		{"--loss", "10..30%:10%", []float64{0.1, 0.2, 0.3}},
 		{"--processing-delay", "10,20ms", []float64{0.01, 0.02}},
 		{"--processing-delay", "1..2s:500ms", []float64{1, 1.5, 2}},
 
 		// These lists are valid as they stand.
-		{"--loss", "0.5,2%", []float64{0.5, 0.02}},
+		{"--loss", "0.01,2%", []float64{0.01, 0.02}},
 		{"--size", "100,1KB", []float64{100, 1000}},
 		{"--fault", "crash 1,2,3", nil},
 	} {
@@ -49,11 +50,11 @@ func TestTheFinalUnitOfLatencies(t *testing.T) {
 
 func TestAnAmbiguousListIsRefused(t *testing.T) {
 	for _, c := range [][3]string{
-		{"--loss", "1,5,10%", "write 1%,5%,10%"},
-		{"--loss", "1..5%:1%", "write 1%..5%:1%"},
+		{"--loss", "10,1,5%", "write 10%,1%,5%"},
+		{"--loss", "9,1..5%:1%", "write 9%,1%..5%:1%"},
 		{"--latency", "10,500ms,2s", "as in 10ms"},
 		{"--fault", "crash 10%,20", "as in 20%"},
-		{"--fault", "crash 0.5,1,2%", "as in 0.5%,1%,2%"},
+		{"--fault", "crash 1,0.5,2%", "as in 1%,0.5%,2%"},
 		{"--fault", "cut 1 -> 2 by 0.1,20%", "as in 0.1%,20%"},
 	} {
 		_, err := Parse(c[0], c[1])

@@ -103,7 +103,7 @@ func TestRefusedListsShowTheRightSpelling(t *testing.T) {
 	}
 }
 
-func sweepOfFile(t *testing.T, content string) *Sweep {
+func sweepOfContent(t *testing.T, content string) *Sweep {
 	s := Simulation()
 	require.NoError(t, s.ReadFile("file", []byte(content)))
 	w, err := s.Sweep()
@@ -117,7 +117,7 @@ func repeatedSweeps(t *testing.T, w *Sweep) []*Sweep {
 	require.NoError(t, err)
 	merged, err := Simulation().Restore(w.Describe())
 	require.NoError(t, err)
-	return []*Sweep{merged, sweepOfFile(t, fmt.Sprintf(`{"points":[],"scenario":%s}`, stored))}
+	return []*Sweep{merged, sweepOfContent(t, fmt.Sprintf(`{"points":[],"scenario":%s}`, stored))}
 }
 
 func TestStoredListsKeepTheirValues(t *testing.T) {
@@ -129,7 +129,7 @@ func TestStoredListsKeepTheirValues(t *testing.T) {
 		`{"points":[],"scenario":{"loss":"0,1,5%"}}`:                                            literal,
 		`{"points":[],"scenario":{"protocol":"gossipsub","params":{"gossip_factor":"0,1,5%"}}}`: literal,
 	} {
-		first := sweepOfFile(t, content)
+		first := sweepOfContent(t, content)
 		for _, w := range append(repeatedSweeps(t, first), first) {
 			assert.Equal(t, want, sweptValues(w), content)
 		}
