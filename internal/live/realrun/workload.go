@@ -34,11 +34,12 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if real.accepted, err = p.publishAll(ctx); err != nil {
 		return real, err
 	}
-	timeLeft := p.Until - time.Since(p.start)
-	if timeLeft > 0 { // as in the simulator, the limit counts from the start of the run
-		p.timeout = timeLeft
+	elapsed := time.Since(p.start)
+	hasTimeLeft := elapsed < p.Until
+	if hasTimeLeft { // as in the simulator, the limit counts from the start of the run
+		p.timeout -= elapsed
 	}
-	p.lastsUntilLimit = p.Until > 0 && (timeLeft > 0 || len(p.Messages) == 0)
+	p.lastsUntilLimit = p.Until > 0 && (hasTimeLeft || len(p.Messages) == 0)
 
 	if len(p.Faults) > 0 { // the faults may have ended or restarted nodes
 		if err := p.connect(ctx); err != nil {
