@@ -42,7 +42,8 @@ func systemRuns(members int) []systemRun {
 		{
 			title: "`ethereum`, 10 blocks of 128 KB at 50 Mbit/s",
 			nodes: members,
-			args:  strings.Fields("--preset ethereum --size 128KB --upload 50Mbit --messages 10 --rate 1"),
+			args: strings.Fields("--preset ethereum --latency 5ms..20ms " +
+				"--size 128KB --upload 50Mbit --messages 10 --rate 1"),
 		},
 	}
 }

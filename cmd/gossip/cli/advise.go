@@ -101,7 +101,7 @@ func newAdviseCommand(c *cli) *cobra.Command {
 	}
 	opts.addFlags(cmd)
 	markTakesTopology(cmd)
-	c.explainRefusals(cmd, settings.Advise)
+	explainRefusals(cmd, settings.Advise)
 	return cmd
 }
 

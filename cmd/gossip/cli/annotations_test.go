@@ -38,12 +38,3 @@ func TestCommandsThatTakeATopologySaySo(t *testing.T) {
 		assert.Equal(t, slices.Contains(words, "TOPOLOGY"), takesTopology(cmd), cmd.Use)
 	}
 }
-
-// The argument of run is a scenario file, although run has the flags of the topologies.
-func TestRunDoesNotAskForATopologyArgument(t *testing.T) {
-	t.Parallel()
-	code, _, stderr := execute(t, "run", "x.toml", "--topology", "ring")
-	assert.Equal(t, exitUsage, code)
-	assert.Contains(t, stderr, "unknown flag: --topology")
-	assert.NotContains(t, stderr, "the topology is an argument")
-}

@@ -75,7 +75,7 @@ func ofNearMisses() []badLine {
 
 func TestDashHintOnlyWhereThereAreArguments(t *testing.T) {
 	t.Parallel()
-	for line, want := range map[string]bool{"advise --protocol dedup": false, "advise -5": false,
+	for line, want := range map[string]bool{"advise --protocol dedup": false, "version -5": false,
 		"send-message 1 --xyzzy": true, "trace --xyzzy": true, "simulate --xyzzy": false, "plot -x": false} {
 		code, _, stderr := execute(t, strings.Fields(line)...)
 		assert.Equal(t, exitUsage, code, line)

@@ -74,7 +74,7 @@ With protocol learning, both sides learn for 10 cycles, and the test errors are 
 		"maximum time to wait for each message to reach every node and for the network to become idle; the "+
 			"default does not count long timers of the protocol")
 	opts.open.AddTo(fs)
-	c.explainRefusals(cmd, settings.Compare)
+	explainRefusals(cmd, settings.Compare)
 
 	sections := map[settings.Section]string{settings.RunSection: "scenario * timeout open"}
 	groupFlags(cmd, scenarioFlagGroups(sections)...)

@@ -137,7 +137,7 @@ func TestEveryFormatSaysHowTheInputWasRead(t *testing.T) {
 
 func TestOnlyTextLimitsItsNotes(t *testing.T) {
 	t.Parallel()
-	const line = "-n 8 --protocol plumtree --compress --relays 3 --runs 1 --seed 1 -o "
+	const line = "-n 8 --protocol plumtree,gossipsub --compress --runs 1 --seed 1 random 3 -o "
 	stdout, _ := simulateOutput(t, line+"text")
 	assert.Equal(t, 2, strings.Count(stdout, "note: "))
 

@@ -66,8 +66,7 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 	}
 
 	opts.addFlags(cmd, settings.Run)
-	c.explainRefusals(cmd, settings.Run)
-	markTakesTopology(cmd)
+	explainRefusals(cmd, settings.Run)
 	opts.open.AddTo(cmd.Flags())
 	for _, name := range []string{"trace", "trace-hash"} {
 		cmd.Flags().Lookup(name).Hidden = true // they are declared only because earlier releases accepted them

@@ -147,7 +147,7 @@ func (a *networkArgs) printNotes(c *cli) {
 // which settings were ignored or adapted.
 func (a *networkArgs) notes() note.List {
 	notes := a.sweep.Notes.StartingWith(note.Graph, note.Arguments, note.Latency, note.Model, note.General,
-		note.Unused, note.Param, note.Refused, note.Default)
+		note.Unused, note.Ignored, note.Param, note.Refused, note.Default)
 	return notes.Ranked()
 }
 

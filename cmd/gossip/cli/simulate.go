@@ -92,7 +92,7 @@ distribution over the nodes or runs. JSON and CSV have all rows.
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.webUI.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
-	c.explainRefusals(cmd, settings.Simulate)
+	explainRefusals(cmd, settings.Simulate)
 	for _, name := range []string{"no-browser", "listen"} {
 		f := cmd.Flags().Lookup(name)
 		f.Usage = "with --ui: " + f.Usage
@@ -355,7 +355,7 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 		notes := d.Notes.Without(note.General, note.Model, note.Graph, note.Data)
 		c.printNotes(notes.StartingWith(note.Arguments, note.Default, note.Param, note.Refused, note.Latency))
 	case o.shard.Count > 0:
-		first := append(report.HeadKinds(), note.Refused, note.Unused)
+		first := append(report.HeadKinds(), note.Refused, note.Unused, note.Ignored)
 		c.printNotes(d.Notes.StartingWith(first...))
 	default: // the other notes follow with the results
 		c.printNotes(d.Notes.Only(report.HeadKinds()...))

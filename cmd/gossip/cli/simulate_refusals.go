@@ -16,7 +16,7 @@ import (
 )
 
 // explainRefusals makes a command give its reason when it refuses a flag of gossip simulate, or a list of values.
-func (c *cli) explainRefusals(cmd *cobra.Command, command settings.Command) {
+func explainRefusals(cmd *cobra.Command, command settings.Command) {
 	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 			if row, exists := simulateRow(unknown.GetSpecifiedName()); exists {
@@ -26,7 +26,7 @@ func (c *cli) explainRefusals(cmd *cobra.Command, command settings.Command) {
 		if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok && isRefusedList(invalid) {
 			return listRefusal(command, invalid.GetFlag().Name, invalid.GetValue())
 		}
-		return c.flagError(cmd, err)
+		return flagError(cmd, err)
 	})
 }
 

@@ -203,5 +203,5 @@ func TestBadShardsAndParts(t *testing.T) {
 		assert.Contains(t, stderr, want, line)
 	}
 	_, _, stderr := execute(t, "run", "x.toml", "--shard", "1/2")
-	assert.Contains(t, stderr, "unknown flag: --shard")
+	assert.Contains(t, stderr, "does not support --shard, because")
 }

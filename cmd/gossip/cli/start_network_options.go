@@ -36,7 +36,7 @@ type startNetworkOptions struct {
 func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
 	fs := cmd.Flags()
 	o.network.addTo(cmd, settings.StartNetwork)
-	c.explainRefusals(cmd, settings.StartNetwork)
+	explainRefusals(cmd, settings.StartNetwork)
 	plot := fs.VarPF(&o.plot, "plot", "P",
 		"plot the topology to FILE (.svg, .png or .pdf); --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault

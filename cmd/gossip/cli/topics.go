@@ -140,8 +140,12 @@ func newScenariosTopic(c *cli) *cobra.Command {
 	return newTopic(c, "scenarios", "Parameter sweeps and scenario files", `
 A sweep simulates every combination of several values. Where gossip simulate takes a number that describes the
 network, the messages, the protocol or a fault, it also takes a list such as 1e3,1e4,1e5, a range such as
-1..5, or a range with a step such as 0..50%:10%. Numbers that are invalid without a unit take that of the last
-value, as in 10,20,50ms. --protocol, --membership and TOPOLOGY take lists of names. In a list, each topology
+1..5, or a range with a step such as 0..50%:10%. The unit of the last value applies to all if the list is valid
+and ascending only then, as in 10,20,50ms or 0,1,5%. Otherwise a plain number is a fraction or bytes, and a warning
+shows the other spelling if that is plausible too, as for 1,10,100KB. A comma never separates thousands. A latency
+such as 5ms..20ms is one uniform distribution, and a sweep only with a step.
+
+--protocol, --membership and TOPOLOGY take lists of names. In a list, each topology
 can have its parameter, as in 'random 4,tree 3,full'. Each combination is a point of the sweep and a row of the result
 table; --plot draws the results. A number in a fault is named after the fault: --fault 'crash 0..50%:10% at 1s,2s'
 sweeps over crash_fraction and crash_start.

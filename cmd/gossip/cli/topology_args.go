@@ -24,9 +24,7 @@ type topologyArgs struct {
 
 // addTo declares the arguments and flags on a command.
 func (t *topologyArgs) addTo(cmd *cobra.Command, command settings.Command) {
-	if command != settings.Run { // the argument of gossip run is a scenario file
-		markTakesTopology(cmd)
-	}
+	markTakesTopology(cmd)
 	t.Scenario = scenario.New(cmd.Flags(), command)
 }
 

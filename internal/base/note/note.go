@@ -23,6 +23,7 @@ const (
 	Model               // where a protocol or a membership differs from the system that it models
 	Refused             // a value that the modeled system would refuse
 	Unused              // something that the user has given has no effect
+	Ignored             // a part of an input file has no effect
 
 	Arguments // how the command line and the scenario file were read
 	Graph     // how the graph file was read

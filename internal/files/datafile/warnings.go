@@ -16,6 +16,6 @@ func Warnings(kept dataset.Size, omittedRows int) note.List {
 	warning := note.Warningf("%s of %s of the data lack a value and are left out, so the test error is measured on %s",
 		text.Thousands(omittedRows), text.Amount(omittedRows+keptRows, "row"), text.Amount(kept.TestRows, "row"))
 	warning.Hint = "fill in the missing values, or remove their column"
-	warning.Kind = note.Unused
+	warning.Kind = note.Ignored
 	return note.List{warning}
 }

@@ -133,6 +133,8 @@ func (r *Report) addNotes(result *Result) {
 // listFor returns the field that a note belongs in.
 func (r *Result) listFor(n note.Note) *[]string {
 	switch {
+	case n.Kind == note.Unused: // programs find these among the notes, even if the text calls them warnings
+		return &r.Notes
 	case n.IsWarning(), n.Kind == note.Model:
 		return &r.Warnings
 	case n.Kind == note.Graph, n.Kind == note.Latency, n.Kind == note.Data:

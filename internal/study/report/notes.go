@@ -81,7 +81,7 @@ func byImportance(a, b cellNote) int { return int(a.Importance - b.Importance) }
 
 // settingNotes returns the notes that follow from the settings alone.
 func (r *Report) settingNotes() (notes []cellNote) {
-	all := r.design.Notes.StartingWith(note.Unused)
+	all := r.design.Notes.StartingWith(note.Unused, note.Ignored)
 	last := append([]note.Kind{note.Refused}, HeadKinds()...)
 	for _, n := range slices.Concat(all.Without(last...), all.Only(last...)) {
 		notes = append(notes, cellNote{Note: n})

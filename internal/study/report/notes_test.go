@@ -67,14 +67,16 @@ func TestTheTextShowsTheTwoMostImportantNotes(t *testing.T) {
 	out := printed(t, r)
 	assert.Equal(t, 2, strings.Count(out, "note: "), out)
 	assert.Contains(t, unwrapped(out), "note: no value for t_100: the coverage stayed too low "+
-		"note: times count only the nodes reached, and some runs had a coverage below 95% -o json has 3 more notes.")
+		"note: times count only the nodes reached, and some runs had a coverage below 95% -o json has 2 more notes.")
+	assert.Contains(t, out, "warning: --rate has no effect")
 
 	result := r.Result()
 	assert.Len(t, append(result.Notes, result.Warnings...), 5)
 
 	var markdown strings.Builder
 	require.NoError(t, r.WriteMarkdown(&markdown))
-	assert.Equal(t, 5, strings.Count(markdown.String(), "Note: "))
+	assert.Equal(t, 4, strings.Count(markdown.String(), "Note: "))
+	assert.Contains(t, markdown.String(), "Warning: ")
 }
 
 func TestAMissingValueHasItsReason(t *testing.T) {
