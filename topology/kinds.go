@@ -241,7 +241,7 @@ func (k Kind) argumentHint() string {
 			return fmt.Sprintf("set the %s with --%s", withSpaces(param.Name), param.Flag)
 		}
 	}
-	return "omit the argument; set the number of nodes with -n, if the command has that flag"
+	return "omit the argument"
 }
 
 // CheckFlag returns an error if the kind has no parameter with the given name. The error's hint mentions flag, the

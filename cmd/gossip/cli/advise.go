@@ -92,16 +92,21 @@ func newAdviseCommand(c *cli) *cobra.Command {
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 0 { // the advice chooses the topology if it is nil
-				opts.network.Topology = scenario.NormalizeTopology(args)
-			}
-			return opts.run(cmd, c)
+			return opts.run(cmd, c, args)
 		},
 		ValidArgsFunction: completeAdvisedTopology,
 	}
 	opts.addFlags(cmd)
 	markTakesTopology(cmd)
 	explainRefusals(cmd, settings.Advise)
+
+	c.checks[cmd] = func(_ context.Context, args []string) error {
+		given, isForMembership, err := opts.parse(cmd, c, args)
+		if err == nil && isForMembership {
+			_, _, err = tuning.QuestionOf(given)
+		}
+		return err
+	}
 	return cmd
 }
 
@@ -146,27 +151,36 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
 }
 
+// parse returns the scenario of the command line, and reports whether it asks for advice on failure detection.
+func (o *adviseOptions) parse(cmd *cobra.Command, c *cli, args []string) (
+	given *scenario.Scenario, isForMembership bool, err error) {
+	if len(args) > 0 { // the advice chooses the topology if it is nil
+		o.network.Topology = scenario.NormalizeTopology(args)
+	}
+	if given, err = o.readScenario(cmd, c); err != nil {
+		return nil, false, err
+	}
+
+	isForMembership, err = isMembershipAdvice(cmd.Flags(), given)
+	if err == nil && !isForMembership {
+		err = setAdvisedTopology(cmd.Flags(), o.network.Topology)
+	}
+	return given, isForMembership, err
+}
+
 // run gives the kind of advice that the flags ask for.
-func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
+func (o *adviseOptions) run(cmd *cobra.Command, c *cli, args []string) error {
 	ctx := cmd.Context()
-	given, err := o.readScenario(cmd, c)
+	given, isForMembership, err := o.parse(cmd, c, args)
 	if err != nil {
 		return err
 	}
 
-	isForMembership, err := isMembershipAdvice(cmd.Flags(), given)
-	if err != nil {
-		return err
-	}
 	if o.theory {
 		c.warnUnused("seed", "with --theory, which runs no simulations")
 	}
 	if isForMembership {
 		return runMembershipAdvice(ctx, c, given, o.membership.goals, o.theory)
-	}
-
-	if err := setAdvisedTopology(cmd.Flags(), o.network.Topology); err != nil {
-		return err
 	}
 
 	var network settings.Network

@@ -110,7 +110,7 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 		}
 		return true, nil
 	case info.Name != catalog.Static:
-		return false, noFormulasError(info.Name, chosenBy)
+		return false, noFormulasError(given, info.Name, chosenBy)
 	case preset.Name != "" && preset.Flag("membership") == "":
 		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
 			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
@@ -154,10 +154,15 @@ func refuseDetectionFlags(fs *pflag.FlagSet, namesMembership bool) error {
 }
 
 // noFormulasError returns the error for a membership that advise does not support. chosenBy is the flag that chose it.
-func noFormulasError(membership, chosenBy string) error {
-	hint := fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
-		"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'\n"+
-		"for false alarms, use --fault 'pause 1 node for 15s' instead", membership, chosenBy)
+func noFormulasError(given *scenario.Scenario, membership, chosenBy string) error {
+	nodes := "100"
+	if given.IsGiven("num-nodes") {
+		nodes = given.Text("num-nodes")
+	}
+
+	hint := fmt.Sprintf("simulate a crash instead, and compare the parameters of gossip help %s, each with --param:\n"+
+		"gossip simulate %s -n %s --fault 'crash 1 node'\n"+
+		"for false alarms, use --fault 'pause 1 node for 15s' instead", membership, chosenBy, nodes)
 	return problem.Usagef("advise has no formulas for membership %s, only for %s", membership, tuning.Membership()).
 		WithHint(hint)
 }

@@ -78,6 +78,7 @@ With protocol learning, both sides learn for 10 cycles, and the test errors are 
 
 	sections := map[settings.Section]string{settings.RunSection: "scenario * timeout open"}
 	groupFlags(cmd, scenarioFlagGroups(sections)...)
+	c.checks[cmd] = opts.parse
 	return cmd
 }
 

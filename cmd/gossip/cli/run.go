@@ -74,6 +74,13 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
+
+	c.checks[cmd] = func(ctx context.Context, args []string) error {
+		if err := opts.readForRun(ctx, c, args); err != nil {
+			return err
+		}
+		return opts.checkDesign(ctx)
+	}
 	return cmd
 }
 

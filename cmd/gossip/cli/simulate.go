@@ -103,6 +103,14 @@ distribution over the nodes or runs. JSON and CSV have all rows.
 	for _, other := range []string{"trace", "plot", "output", "among", "per", "against"} {
 		markExclusive(cmd, "ui", other)
 	}
+
+	c.checks[cmd] = func(ctx context.Context, args []string) error {
+		opts.Topology = args
+		if err := opts.read(ctx); err != nil {
+			return err
+		}
+		return opts.checkDesign(ctx)
+	}
 	return cmd
 }
 
@@ -223,6 +231,15 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	}
 
 	return opts.runSweep(ctx, c, d)
+}
+
+// checkDesign returns the error with which the experiment would be refused, and makes no run.
+func (o *simulateOptions) checkDesign(ctx context.Context) error {
+	d, err := parallel.Interruptible(ctx, o.design)
+	if err != nil {
+		return err
+	}
+	return o.check(d)
 }
 
 // openWebUI shows the experiment in the web UI, which makes the runs itself.

@@ -11,7 +11,7 @@ import (
 )
 
 func TestEveryFlagOfSimulateIsTakenOrRefusedWithAReason(t *testing.T) {
-	c := new(cli)
+	c := newCLI(newTestStreams(nil).streams)
 	others := []*cobra.Command{newRunCommand(c), newCompareCommand(c), newStartNetworkCommand(c), newAdviseCommand(c)}
 
 	newSimulateCommand(c).Flags().VisitAll(func(f *pflag.Flag) {

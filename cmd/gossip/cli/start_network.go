@@ -74,6 +74,13 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		ValidArgsFunction: completeTopology,
 	}
 	opts.addFlags(cmd, c)
+
+	c.checks[cmd] = func(ctx context.Context, args []string) error {
+		if _, err := opts.plot.graphFile(c.network); err != nil {
+			return err
+		}
+		return opts.network.read(ctx, args, noOtherHosts)
+	}
 	return cmd
 }
 

@@ -96,8 +96,7 @@ func newTopologyAxis(list string, spell func(string) string) (Axis, error) {
 }
 
 // explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the user probably meant an
-// argument as something else: a number of nodes, the value of a switch, a file, a part of a fault, or another topology
-// to compare. It returns nil for nil.
+// argument as the value of a switch, or as a file. It returns nil for nil.
 func (s *Scenario) explainMisplaced(err error) error {
 	args := s.Topology
 	if isTopologyList(args) {
@@ -108,14 +107,9 @@ func (s *Scenario) explainMisplaced(err error) error {
 	}
 
 	first, last := args[0], args[len(args)-1]
-	parsesAs := func(kind settings.Kind, arg string) bool {
-		_, err := settings.DomainOf(kind).Parse(arg)
-		return err == nil
-	}
+	_, switchErr := settings.DomainOf(settings.BoolValue).Parse(last)
 	switch {
-	case parsesAs(settings.Whole, first) && s.Supports(nodesFlag):
-		return problem.WithHint(err, "to set the number of nodes, write -n "+first)
-	case parsesAs(settings.BoolValue, last):
+	case switchErr == nil:
 		return problem.WithHint(err, fmt.Sprintf("the value of a switch follows an equals sign, as in --signed=%s "+
 			"or --compress=%[1]s", last))
 	case strings.HasSuffix(first, ".toml") && settings.AllDrivers.Has(s.Command):
@@ -123,17 +117,8 @@ func (s *Scenario) explainMisplaced(err error) error {
 			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(first))
 	case filepath.Ext(first) != "" && !strings.Contains(first, ","):
 		return problem.WithHint(err, "to read a graph from a file, write file "+text.ShellWord(first))
-	case strings.HasSuffix(last, "%") && s.IsGiven("fault"):
-		return problem.WithHint(err, "put the whole fault in quotes, as in --fault 'crash "+last+"'")
-	case len(args) > 1 && s.Command.Has(settings.Sweeps) && areTopologies(args):
-		return problem.WithHint(err, "to compare topologies, separate them by commas: "+strings.Join(args, ","))
 	}
 	return err
-}
-
-// areTopologies reports whether each name is that of a topology.
-func areTopologies(names []string) bool {
-	return !slices.ContainsFunc(names, func(name string) bool { return !isTopology(name) })
 }
 
 func isTopology(name string) bool {

@@ -68,3 +68,15 @@ func fitTopology(r refusal) (candidates []candidate) {
 	}
 	return candidates
 }
+
+// useSimulator gives an experiment to gossip simulate if the error says that only that command takes it.
+func useSimulator(r refusal) []candidate {
+	reason, isExperiment := map[string]string{
+		"compare": "compare checks the simulator against real nodes; simulate compares settings",
+		"run":     "the simulator takes this command line",
+	}[r.Cmd.Name()]
+	if !isExperiment || !strings.Contains(r.err.Error()+problem.HintOf(r.err), "simulate") {
+		return nil
+	}
+	return []candidate{{Line: r.WithCommand("simulate"), reason: reason}}
+}

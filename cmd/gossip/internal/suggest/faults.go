@@ -54,11 +54,11 @@ func respellFault(r refusal) (candidates []candidate) {
 			continue
 		}
 
-		if corrected, ok := correctFault(item.Value); ok {
+		if corrected, ok := correctFault(item.Value); ok && corrected != item.Value {
 			candidates = append(candidates, candidate{Line: r.WithValue(i, corrected)})
 		} else if words := strings.Fields(item.Value); len(words) == 2 {
 			line := r.Replace(i, cmdline.Flag("--"+words[0], words[1]))
-			candidates = append(candidates, candidate{Line: line, reason: "a setting of all links is a flag"})
+			candidates = append(candidates, candidate{Line: line, reason: "that is a flag here, and not a fault"})
 		}
 	}
 	return candidates

@@ -70,8 +70,6 @@ func (v variables) match(word, typed string) bool {
 		return err == nil
 	case "$TEXT":
 		return !numbers().MatchString(typed)
-	case "$LIST":
-		return strings.Contains(typed, ",")
 	case "$FILE":
 		return fileName().MatchString(typed)
 	case "$IMAGE":

@@ -86,13 +86,13 @@ func rulesFor(r refusal) []rule {
 	case r.unknownFlag() >= 0:
 		return []rule{
 			addDash, applyTable, redirectOutput, valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag,
-			respellFlag,
+			useSimulator, respellFlag,
 		}
 	}
 	return []rule{
 		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments, respellFault,
 		respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams, addOwnerOfParam,
-		followHint, respellName,
+		followHint, respellName, useSimulator,
 	}
 }
 

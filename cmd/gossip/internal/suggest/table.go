@@ -25,10 +25,7 @@ func table() []row {
 
 // commandRows are about commands that have another name.
 func commandRows() []row {
-	const (
-		crashOrRemove   = "a crashed node can be restarted, but a removed node is gone"
-		comparesDrivers = "compare checks the simulator against real nodes; simulate compares settings"
-	)
+	const crashOrRemove = "a crashed node can be restarted, but a removed node is gone"
 	return []row{
 		{typed: "up|create|init|launch|spawn|new-network", meant: "start-network"},
 		{typed: "down|kill|shutdown|destroy|teardown|quit|clean|delete-network|remove-network .", meant: "stop-network"},
@@ -81,9 +78,6 @@ func commandRows() []row {
 		{typed: "keygen|keys", meant: "create-keys"},
 
 		{typed: "simulation|sweep|experiment", meant: "simulate"},
-		{typed: "compare $LIST", meant: "simulate $LIST", reason: comparesDrivers},
-		{typed: "compare --protocol $LIST", meant: "simulate --protocol $LIST", reason: comparesDrivers},
-		{typed: "compare --num-nodes $LIST", meant: "simulate -n $LIST", reason: comparesDrivers},
 		{typed: "benchmark", meant: "bench"},
 		{typed: "recommend|tune", meant: "advise"},
 		{typed: "blame|culprit|analyze", meant: "diagnose"},
@@ -186,7 +180,8 @@ func flagRows() []row {
 		{typed: "* --until|--time|--for|--time-limit $A", meant: "* --duration $A"},
 		{typed: "* --duration|--until|--time $A", meant: "* --for $A"},
 		{typed: "* --coverage $A", meant: "* --reliability $A", reason: "the goal is the chance to reach all nodes"},
-		{typed: "* --false-positives $A", meant: "* --false-alarms $A"},
+		{typed: "* --detect-within|--detection-time|--detection $A", meant: "* --detect $A"},
+		{typed: "* --false-positives|--false-positive-rate $A", meant: "* --false-alarms $A"},
 		{typed: "* --connect|--to|--neighbors $A", meant: "* --peers $A"},
 		{typed: "* --tail $N", meant: "* --lines $N"},
 		{typed: "* -w", meant: "* --wait"},
