@@ -29,12 +29,16 @@ func Number(x float64) string {
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
 }
 
-// Percent writes part/whole as a percentage. It rounds down, so that 100% always means all.
+// Percent writes part/whole as a percentage. It rounds down, so that 100% always means all. A part below 0.1%
+// is written as "<0.1%", so that 0% always means none.
 func Percent(part, whole int) string {
 	if whole == 0 {
 		return "0%"
 	}
 	permille := part * 1000 / whole
+	if permille == 0 && part > 0 {
+		return "<0.1%"
+	}
 	return strconv.FormatFloat(float64(permille)/10, 'f', -1, 64) + "%"
 }
 

@@ -38,6 +38,7 @@ func TestNumbers(t *testing.T) {
 
 	assert.Equal(t, "100%", Percent(16, 16))
 	assert.Equal(t, "99.9%", Percent(9999, 10000), "not all is never 100%")
+	assert.Equal(t, "<0.1%", Percent(1, 10000), "some is never 0%")
 	assert.Equal(t, "0%", Percent(0, 0))
 
 	for text, ns := range map[string]int64{"0ms": 0, "0.25ms": 250_000, "1.4ms": 1_400_000,
