@@ -230,8 +230,8 @@ func TestParamAndFlagOfOneNameAreSweptTogether(t *testing.T) {
 
 	table := lab(t, names, append(args, "--baseline", "loss=0,protocol.loss=10", "--metrics", "namesake_sum")...)
 	assert.Regexp(t, `(?m)^PROTOCOL.TOPOLOGY +PROTOCOL.LOSS +LOSS +NAMESAKE_SUM`, table)
-	assert.Regexp(t, `(?m)^2 +20 +1 +122$`, table)
-	assert.Contains(t, table, "Difference from protocol.loss 10, loss 0")
+	assert.Regexp(t, `(?m)^2 +20 +100% +122$`, table)
+	assert.Contains(t, table, "Difference from protocol.loss 10, loss 0%")
 }
 
 func TestUsersMetricsReplaceBuiltInOnes(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/trace"
+	"gossip/internal/study/report"
 )
 
 // replayTally summarizes the records that have been read so far. It also tracks the coverage of one message.
@@ -83,8 +84,9 @@ func (t *replayTally) add(r *trace.ParsedRecord) {
 // table returns the summary of a simulated run. end is nil if the trace was not read to its end.
 func (t *replayTally) table(h *trace.Header, end *trace.Footer) *text.Table {
 	var table text.Table
+	graph := report.TopologyName(h.Topology)
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
-		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
+		text.Printable(h.Protocol), text.Printable(graph), text.Amount(h.NumNodes, "node"), h.Seed))
 	table.Row("records", text.Thousands(t.records))
 
 	ended := "stopped by --until"

@@ -30,6 +30,18 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	}
 }
 
+// printsText reports whether the results are printed as text, whose first line has the seed.
+func (o *simulateOptions) printsText(c *cli) bool {
+	return c.output == outputText && o.shard.Count == 0
+}
+
+// noteSeedWithoutResults prints a random seed if a failure or an interrupt leaves no text that would name it.
+func (o *simulateOptions) noteSeedWithoutResults(c *cli) {
+	if !o.Seed.Given && o.printsText(c) {
+		c.noteRandomSeed(o.Seed.Value)
+	}
+}
+
 // noteOmissions says what a table in LaTeX or Markdown leaves out, because it has either runs or points.
 func (o *simulateOptions) noteOmissions(c *cli) {
 	if o.ListsRuns() && o.Per == "" {

@@ -209,7 +209,8 @@ func TestABareSimulateIsDoneInSeconds(t *testing.T) {
 	}
 	code, stdout, _ := execute(t, "simulate", "line", "-n", "2", "--seed", "1")
 	require.Equal(t, exitDone, code)
-	assert.Contains(t, stdout, "20 runs (--runs for more), seed 1\n")
+	assert.Contains(t, stdout, "; 20 runs, seed 1\n")
+	assert.Contains(t, stdout, "more: --runs N")
 }
 
 // simulateOptionsOf parses a command line.
@@ -317,7 +318,7 @@ func TestSimulateInterrupted(t *testing.T) {
 		"text": {nil, func(t *testing.T, stdout, _ string) {
 			assert.Regexp(t, said, stdout)
 			assert.Regexp(t, `(?m)^NUM_NODES +RUNS +COVERAGE `, stdout)
-			assert.Regexp(t, `(?m)^1000 +[0-9,]+ +1 `, stdout)
+			assert.Regexp(t, `(?m)^1000 +[0-9,]+ +100% `, stdout)
 		}},
 		"csv": {[]string{"-o", "csv"}, func(t *testing.T, stdout, stderr string) {
 			assert.Regexp(t, said, stderr)

@@ -18,7 +18,7 @@ import (
 
 // TestEveryEmptyResultHasAReason checks that the text has a metric for the work of the run, and explains each dash.
 func TestEveryEmptyResultHasAReason(t *testing.T) {
-	emptyRow := regexp.MustCompile(`(?m)^(\w+) +- `)
+	emptyRow := regexp.MustCompile(`(?m)^(\w+) +-( |$)`)
 	explained := regexp.MustCompile(`no value for ([^:]+): `)
 	otherMetrics := regexp.MustCompile(`^\w+ and (\d+) other metrics$`)
 

@@ -109,13 +109,13 @@ func (s *Summary) runDifference(run experiment.Run, metric string) (difference f
 
 const notSignificant = "n.s."
 
-// differenceText writes a difference with its sign and its interval: +0.12±0.31 n.s.
-func differenceText(d *Difference) string {
+// differenceText writes a difference in the scale, with its sign and its interval: +0.12±0.31 n.s.
+func (c scale) differenceText(d *Difference) string {
 	if d == nil {
 		return "-"
 	}
-	words := statText(&d.Stat)
-	if d.Mean > 0 {
+	words := c.statText(&d.Stat)
+	if c.convert(d.Stat).Mean > 0 {
 		words = "+" + words
 	}
 	if d.isMarkedInsignificant() {
@@ -179,31 +179,37 @@ func (r *Report) explainDifferences(metrics []measure.Metric) string {
 
 // writeDifferences writes the differences from the baseline, in a table with the same layout as the table of points.
 func (r *Report) writeDifferences(page text.Page) {
-	withValue := func(name string) string { return r.nameOf(name) + " " + r.design.Baseline[name].Shown() }
+	withValue := func(name string) string { return r.nameOf(name) + " " + valueLabel(name, r.design.Baseline[name]) }
 	heading := text.Wrap("Difference from "+r.baselineText(withValue)+", between runs with the same seed:", text.Width)
 	page.Printf("\n%s\n\n", strings.Join(heading, "\n"))
 
 	r.differenceTable(r.columns()).Write(page)
+
+	var legend []string
 	if explanation := r.explainDifferences(r.columns()); explanation != "" {
-		page.Printf("\n%s\n", strings.Join(text.Wrap(explanation, text.Width), "\n"))
+		legend = text.Wrap(explanation, text.Width)
+	}
+	if slices.ContainsFunc(r.columns(), isFraction) {
+		legend = append(legend, percentagePoints+": percentage points.")
+	}
+	if legend != nil {
+		page.Printf("\n%s\n", strings.Join(legend, "\n"))
 	}
 }
 
 // differenceTable returns a table with a row for each point that has a baseline.
 func (r *Report) differenceTable(columns []measure.Metric) *text.Table {
 	scales := r.scalesOfColumns(columns)
-
-	var rows [][]string
-	for _, p := range r.Points {
-		if p.baseline == nil || len(p.Runs) == 0 {
-			continue
+	for k := range scales {
+		if scales[k].name == percent {
+			scales[k].name = percentagePoints
 		}
-
-		row := r.keyCells(p)
-		for k, m := range columns {
-			row = append(row, scales[k].differenceText(p, m.Name))
-		}
-		rows = append(rows, row)
 	}
-	return r.pointTable(columns, rows)
+
+	return r.pointTable(columns, scales, func(point int, metric string, in scale) string {
+		if r.Points[point].baseline == nil {
+			return ""
+		}
+		return in.differenceText(r.Points[point].difference(metric))
+	})
 }

@@ -38,11 +38,11 @@ func TestDifferencesArePaired(t *testing.T) {
 	d := r.Points[0].difference("t_last")
 	assert.InDelta(t, 0.2, d.Mean, 1e-12)
 	assert.InDelta(t, 3.18245*0.0816497/2, *d.CI95, 1e-5)
-	assert.Equal(t, "+0.20±0.13", differenceText(d))
+	assert.Equal(t, "+0.20±0.13", unscaled.differenceText(d))
 	assert.NotContains(t, r.design.PageSettings(), "baseline")
 	assert.Nil(t, r.Points[1].difference("t_last"), "the baseline")
-	assert.Equal(t, "+0.05±0.21 n.s.", differenceText(r.Points[2].difference("t_last")))
-	assert.Equal(t, "-0.8±3.2 (in 2 runs) n.s.", differenceText(r.Points[3].difference("t_last")))
+	assert.Equal(t, "+0.05±0.21 n.s.", unscaled.differenceText(r.Points[2].difference("t_last")))
+	assert.Equal(t, "-0.8±3.2 (in 2 runs) n.s.", unscaled.differenceText(r.Points[3].difference("t_last")))
 }
 
 func TestEachPointHasItsOwnBaseline(t *testing.T) {
@@ -54,7 +54,7 @@ func TestEachPointHasItsOwnBaseline(t *testing.T) {
 		r := reportWith(t, "--protocol flood,dedup -n 10,20 --runs 1 --baseline "+baseline, 1, 2, 3, 8)
 		var got []string
 		for _, p := range r.Points {
-			got = append(got, differenceText(p.difference("t_last")))
+			got = append(got, unscaled.differenceText(p.difference("t_last")))
 		}
 		assert.Equal(t, want, got, baseline)
 	}
@@ -64,9 +64,9 @@ func TestRoundingIsNoDifference(t *testing.T) {
 	tenth := 0.1
 	r := reportWith(t, "-n 10,20,30 --runs 2 --baseline n=10", 0.3, 0.6, 3*tenth, 6*tenth, 0.4, 0.7)
 	same := r.Points[1].difference("t_last")
-	assert.Equal(t, "0", differenceText(same))
+	assert.Equal(t, "0", unscaled.differenceText(same))
 	assert.False(t, *same.IsSignificant)
-	assert.Equal(t, "+0.1 n.s.", differenceText(r.Points[2].difference("t_last")))
+	assert.Equal(t, "+0.1 n.s.", unscaled.differenceText(r.Points[2].difference("t_last")))
 }
 
 func TestEqualDifferencesNeedSixRuns(t *testing.T) {
@@ -81,7 +81,7 @@ func TestEqualDifferencesNeedSixRuns(t *testing.T) {
 		values := append(slices.Repeat([]float64{3}, runs), slices.Repeat([]float64{4}, runs)...)
 		r := reportWith(t, fmt.Sprint("-n 10,20 --baseline n=10 --runs ", runs), values...)
 		d := r.Points[1].difference("t_last")
-		assert.Equal(t, want.text, differenceText(d), runs)
+		assert.Equal(t, want.text, unscaled.differenceText(d), runs)
 		assert.Equal(t, want.cells, differenceCells(d, runs), runs)
 		assert.Equal(t, runs < 6, strings.Contains(r.explainDifferences(r.columns()), "equal in fewer than 6 runs"), runs)
 	}
@@ -89,7 +89,7 @@ func TestEqualDifferencesNeedSixRuns(t *testing.T) {
 
 func TestOnePairOfRunsIsExplained(t *testing.T) {
 	r := reportWith(t, "-n 10,20 --baseline n=10 --runs 3", 1, 2, 3, 2, -1, -1)
-	assert.Equal(t, "+1 (in 1 run)", differenceText(r.Points[1].difference("t_last")))
+	assert.Equal(t, "+1 (in 1 run)", unscaled.differenceText(r.Points[1].difference("t_last")))
 	assert.Equal(t, "One run does not show whether a difference is significant.", r.explainDifferences(r.columns()))
 }
 

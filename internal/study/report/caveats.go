@@ -138,7 +138,7 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 
 // missedNodesNotes returns the caveat about missed nodes for the outputs that cannot mark a point, if it concerns some
 // of the metrics. It names the worst point instead.
-func (r *Report) missedNodesNotes(metrics ...string) []string {
+func (r *Report) missedNodesNotes(nameOf pointNamer, metrics ...string) []string {
 	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !p.missesNodes() })
 	if len(withMisses) == 0 || !hasFamily(metrics, measure.DeliveryTimes) {
 		return nil
@@ -151,7 +151,7 @@ func (r *Report) missedNodesNotes(metrics ...string) []string {
 		return []string{note + "; the mean coverage is " + text.FourDigits(coverage(worst))}
 	}
 	return []string{fmt.Sprintf("%s at %d of %d points; the lowest mean coverage is %s, with %s",
-		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
+		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), nameOf(worst))}
 }
 
 // hasMassError reports whether an aggregation lost or gained more mass in some run than rounding explains.
@@ -258,7 +258,7 @@ func (r *Report) noEffectNotes() (notes []string) {
 func (r *Report) dependsOn(axis scenario.Axis) bool {
 	first := make(map[string][]experiment.Run) // the runs of the first point for each combination of the other settings
 	for _, p := range r.Points {
-		others := curveName(r.design, p.Values, axis.Name) // the values of the other swept settings
+		others := Figure{}.curveName(r.design, p.Values, axis.Name) // the values of the other swept settings
 		runs, found := first[others]
 		if !found {
 			first[others] = p.Runs

@@ -112,7 +112,7 @@ func (f Figure) curveNames(d *experiment.Design) (names []string) {
 	}
 
 	for _, p := range d.Points {
-		name := curveName(d, p.Values, f.x)
+		name := f.curveName(d, p.Values, f.x)
 		if f.isPossibleAt(p) && !slices.Contains(names, name) {
 			names = append(names, name)
 		}

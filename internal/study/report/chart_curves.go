@@ -46,7 +46,7 @@ func (r *Report) curveKeys(x string) (names []string) {
 
 // newCurve returns the curve to which a point belongs, without values.
 func (r *Report) newCurve(f Figure, p Summary) render.Series {
-	curve := render.Series{Name: f.legendName(curveName(r.design, p.Values, f.x))}
+	curve := render.Series{Name: f.legendName(f.curveName(r.design, p.Values, f.x))}
 	for _, axis := range r.design.Swept {
 		if axis.Name != f.x {
 			curve.Keys = append(curve.Keys, p.keyOf(axis.Name))

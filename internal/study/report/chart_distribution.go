@@ -37,7 +37,7 @@ func (r *Report) distributionChart(f Figure) (render.Chart, error) {
 		if curve := r.distributionCurve(f, p); hasPoint(curve) {
 			c.Series = append(c.Series, curve)
 		} else if len(p.Runs) > 0 {
-			empty = append(empty, curveName(r.design, p.Values, ""))
+			empty = append(empty, f.curveName(r.design, p.Values, ""))
 		}
 	}
 	if c.Series == nil {

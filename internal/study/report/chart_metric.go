@@ -61,7 +61,7 @@ func (r *Report) chartAgainst(f Figure) render.Chart {
 	if f.against.Name != "" {
 		c.X = r.metricAxis(f.against)
 	} else {
-		c.X = r.settingAxis(sweptAxis(r.design, f.x))
+		c.X = r.settingAxis(f, sweptAxis(r.design, f.x))
 	}
 	return c
 }
@@ -100,7 +100,7 @@ func (r *Report) addTradeOff(curve *render.Series, f Figure, p Summary) {
 	r.markIfCutShort(curve, p, f.metric.Name, f.against.Name)
 	if f.x != "" {
 		curve.PointKeys = append(curve.PointKeys, []string{p.keyOf(f.x)})
-		curve.Labels = append(curve.Labels, r.design.Scenario.SettingText(f.x, p.Values[f.x]))
+		curve.Labels = append(curve.Labels, paperSetting(r.design.Scenario, f.x, p.Values[f.x]))
 	}
 }
 
@@ -110,12 +110,12 @@ func sweptAxis(d *experiment.Design, name string) scenario.Axis {
 }
 
 // settingAxis returns the x axis for a setting. Sizes, durations and rates have their ticks at the swept values.
-func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
+func (r *Report) settingAxis(f Figure, swept scenario.Axis) render.Axis {
 	s := r.design.Scenario
 	if !swept.IsNumeric() {
 		axis := newAxis("position", s.Label(swept.Name), false)
 		for _, v := range swept.Values {
-			axis.Names = append(axis.Names, s.ValueText(swept.Name, v))
+			axis.Names = append(axis.Names, s.ValueText(swept.Name, f.spelled(swept.Name, v)))
 		}
 		return axis
 	}
@@ -126,7 +126,7 @@ func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
 	var label func(settings.Value) string
 	switch first.Kind {
 	case settings.Size, settings.DurationValue:
-		label = func(v settings.Value) string { return s.ValueText(swept.Name, v) }
+		label = func(v settings.Value) string { return paperValue(s, swept.Name, v) }
 	case settings.Rate: // the unit is too long to repeat at each tick
 		suffix, bytesPerUnit := text.RateUnit(first.Text)
 		axis.Label += " (" + cmp.Or(suffix, "bytes") + "/s)"

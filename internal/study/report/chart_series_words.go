@@ -31,7 +31,7 @@ func (f Figure) seriesName(d *experiment.Design, p scenario.Point, m measure.Met
 	if sharesPlots && (len(d.Points) == 1 || isReference(m)) {
 		return text.Words(m.Name)
 	}
-	return curveName(d, p.Values, "")
+	return f.curveName(d, p.Values, "")
 }
 
 // seriesAxis returns the y axis that some metrics share.

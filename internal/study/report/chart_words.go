@@ -100,7 +100,7 @@ func (r *Report) runsText() string {
 // missedNodesText returns the end of a caption if the metrics count only the nodes that were reached, and many were
 // not. Otherwise it returns "".
 func (r *Report) missedNodesText(metrics []measure.Metric) (ending string) {
-	for _, missed := range r.missedNodesNotes(scenario.MetricNames(metrics)...) {
+	for _, missed := range r.missedNodesNotes(r.pointLabel, scenario.MetricNames(metrics)...) {
 		ending += " " + note.Note{Text: missed}.Sentence()
 	}
 	return ending
@@ -183,13 +183,13 @@ func (r *Report) partialRuns(m measure.Metric) string {
 }
 
 // curveName lists the values of the swept settings, except the setting x.
-func curveName(d *experiment.Design, values scenario.Combination, x string) string {
+func (f Figure) curveName(d *experiment.Design, values scenario.Combination, x string) string {
 	var parts []string
 	for _, axis := range d.Swept {
 		if axis.Name == x {
 			continue
 		}
-		parts = append(parts, d.Scenario.SettingText(axis.Name, values[axis.Name]))
+		parts = append(parts, d.Scenario.SettingText(axis.Name, f.spelled(axis.Name, values[axis.Name])))
 	}
 	return strings.Join(parts, ", ")
 }
@@ -213,7 +213,7 @@ func (r *Report) subtitleWith(faults []string) string {
 		case s.Name == "data":
 			parts = append(parts, "data "+filepath.Base(s.Value.Text))
 		case r.belongsInSubtitle(s):
-			parts = append(parts, r.design.Scenario.SettingText(s.Name, s.Value))
+			parts = append(parts, paperSetting(r.design.Scenario, s.Name, s.Value))
 		}
 	}
 

@@ -101,7 +101,7 @@ func TestTextsOnCostsAndDeliveries(t *testing.T) {
 		{"full -n 6 --protocol rumor --metrics t_100", "join 50% at 10s", "no value for t_100", true},
 		{"star -n 4 --from all --messages 4 --metrics t_50", "cut 2 -> 1", "no value for t_50 in some messages", true},
 		{"line -n 4 --messages 200 --rate 1 --per message", "partition 1 for 500ms", "includes late repair", true},
-		{"star -n 4 --from all --runs 1", "", "origin only the first node", true},
+		{"star -n 4 --from all --runs 1", "", "origin: only the first node", true},
 		{"--preset consul-lan -n 30 --param retransmit_mult=4,8", "", "TRAFFIC", true},
 		{"--preset ethereum -n 30 --processing-delay 0,50ms", "", "(Prysm)", true},
 

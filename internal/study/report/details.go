@@ -2,67 +2,84 @@ package report
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
-	"gossip/internal/model/settings"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/trace"
 	"gossip/internal/study/scenario"
 )
 
-// This file lists the settings above the table of results.
+// This file lists the details below the table of results: what the headline and the table do not say.
 
-// head returns the table above the results. It lists what varies, and what all points have in common. shown
-// names the metrics in the table of results.
-func (r *Report) head(shown []string) *text.Table {
-	var t text.Table
-	r.addSettingRows(&t)
-	r.addInputRows(&t)
-	r.addRunRows(&t, shown)
-	return &t
+// details returns these lines. fixed lists the settings that the headline lacks, and shown names the metrics in the
+// table.
+func (r *Report) details(fixed []scenario.Setting, shown []string) *text.Details {
+	var labels []string
+	for _, s := range fixed {
+		labels = append(labels, r.settingLabel(s))
+	}
+
+	origin := r.originRow(shown)
+	if name, isFixed := r.fixedOrigin(shown); isFixed && origin == name { // a mere name needs no line of its own
+		labels = append(labels, strings.ReplaceAll("from "+name, " ", text.NoBreak))
+		origin = ""
+	}
+
+	var d text.Details
+	d.Add("faults", strings.Join(r.design.TypedFaults(), "; "))
+	d.Add("settings", strings.Join(labels, ", "))
+	r.addParamRows(&d)
+	r.addInputRows(&d)
+	d.Add("origin", origin)
+	d.Add("counted", r.countedRow(shown))
+	if r.design.Scenario.ShowsAll || !r.hasUsualEnds(shown) {
+		d.Add("ended", r.endsText())
+	}
+	return &d
 }
 
-// addSettingRows adds the rows for the swept settings, the fixed settings, and the parameters whose values depend on a
-// swept setting.
-func (r *Report) addSettingRows(t *text.Table) {
-	varies := make(map[string]bool)
-	for _, axis := range r.design.Swept {
-		varies[axis.Name] = true
-		t.Row("varies", r.nameOf(axis.Name)+" "+axis.Listed())
-	}
-
-	var fixed, following []string
-	for _, s := range r.listedSettings() {
-		// The parameters of a swept protocol, membership or topology have other rows, unless they are given for all.
-		if varies[s.Name] || (varies[s.Owner] && !r.isGivenForAll(s)) {
-			continue
+// hasUsualEnds reports whether each run has reached all nodes, or has stopped by itself at a coverage that is shown.
+func (r *Report) hasUsualEnds(shown []string) bool {
+	usual := 0
+	for _, p := range r.Points {
+		usual += p.Ends[trace.Covered]
+		if hasFamily(shown, measure.Coverage) {
+			usual += p.Ends[trace.Quiet]
 		}
+	}
+	return usual == r.Made
+}
 
-		follows := r.followsSweep(s)
-		isParam := s.Owner != "topology"
-		switch {
-		case follows && isParam:
+// unsweptSettings lists the settings that have no column. It leaves out the parameters of a swept protocol, membership
+// or topology, unless they are given for all points.
+func (r *Report) unsweptSettings() []scenario.Setting {
+	return slices.DeleteFunc(r.listedSettings(), func(s scenario.Setting) bool {
+		return r.design.Sweeps(s.Name) || (r.design.Sweeps(s.Owner) && !r.isGivenForAll(s))
+	})
+}
+
+// fixedSettings lists the settings that all points have in common, except the minor ones.
+func (r *Report) fixedSettings() []scenario.Setting {
+	isOmitted := func(s scenario.Setting) bool { return s.IsMinor || r.followsSweep(s) }
+	return slices.DeleteFunc(r.unsweptSettings(), isOmitted)
+}
+
+// addParamRows adds the rows for the parameters that differ between the points, although they are not swept.
+func (r *Report) addParamRows(d *text.Details) {
+	for _, s := range r.unsweptSettings() {
+		if s.Owner != "topology" && r.followsSweep(s) {
 			values := scenario.SomeDistinct(r.valuesOf(s.Name))
-			following = append(following, r.nameOf(s.Name)+" "+strings.Join(values, ", "))
-		case !follows && !s.IsMinor:
-			fixed = append(fixed, r.nameOf(s.Name)+text.NoBreak+text.Printable(s.Value.Shown()))
+			d.Add("follows", r.nameOf(s.Name)+" "+strings.Join(values, ", "))
 		}
 	}
-	t.Row("fixed", strings.Join(fixed, ", "))
-	for _, entry := range following {
-		t.Row("follows", entry)
-	}
-	if varies["topology"] {
-		r.addTopologyFlagRows(t)
+	if r.design.Sweeps("topology") {
+		r.addTopologyFlagRows(d)
 	}
 
-	if params := r.paramsOfSweptOwners(varies, r.isFromPreset); len(params) > 0 {
-		t.Row("preset", strings.Join(params, ", "))
-	}
-	if params := r.paramsOfSweptOwners(varies, r.isGivenForSome); len(params) > 0 {
-		t.Row("params", strings.Join(params, ", "))
-	}
+	d.Add("preset", strings.Join(r.paramsOfSweptOwners(r.isFromPreset), ", "))
+	d.Add("params", strings.Join(r.paramsOfSweptOwners(r.isGivenForSome), ", "))
 }
 
 // listedSettings returns the settings of the first point, and the given parameters that apply only to later points.
@@ -83,7 +100,7 @@ func hasSetting(all []scenario.Setting, name string) bool {
 }
 
 // addTopologyFlagRows adds a row for each parameter of the swept topologies that their column does not show.
-func (r *Report) addTopologyFlagRows(t *text.Table) {
+func (r *Report) addTopologyFlagRows(d *text.Details) {
 	var listed []string
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {
@@ -92,54 +109,22 @@ func (r *Report) addTopologyFlagRows(t *text.Table) {
 			}
 			listed = append(listed, s.Name)
 			values := strings.Join(scenario.SomeDistinct(r.valuesOf(s.Name)), ", ")
-			t.Row("params", "for "+p.Setup.Topology.Kind+": "+s.Name+" "+values)
+			d.Add("params", "for "+TopologyName(p.Setup.Topology.Kind)+": "+s.Name+" "+values)
 		}
 	}
 }
 
 // addInputRows adds the rows that say how the settings were adapted, and how names and input files were read.
-func (r *Report) addInputRows(t *text.Table) {
+func (r *Report) addInputRows(d *text.Details) {
 	for _, adaptation := range r.design.Notes.Only(note.Default, note.Param) {
-		t.Row("adapted", adaptation.String())
+		d.Add("adapted", adaptation.String())
 	}
 	for _, reading := range r.design.Notes.Only(note.Arguments, note.Graph, note.Latency) {
-		t.Row("input", reading.String())
+		d.Add("input", reading.String())
 	}
 	if summary := r.design.Scenario.Data.Summary; summary != "" { // the note of the kind Data, without the path
-		t.Row("data", text.Printable(summary))
+		d.Add("data", text.Printable(summary))
 	}
-}
-
-// addRunRows adds the rows that say how the runs were made, and how they ended.
-func (r *Report) addRunRows(t *text.Table, shown []string) {
-	model := "asynchronous, times in seconds"
-	if r.design.Scenario.IsSynchronous() {
-		model = "synchronous, times in rounds"
-	}
-	if r.design.Scenario.Command == settings.Run {
-		model = "real processes, times in seconds"
-	}
-	t.Row("model", model)
-
-	if origin := r.originRow(shown); origin != "" {
-		t.Row("origin", origin)
-	}
-	for _, f := range r.design.TypedFaults() {
-		t.Row("fault", f)
-	}
-	if counted := r.countedRow(shown); counted != "" {
-		t.Row("counted", counted)
-	}
-
-	runs := text.Amount(r.design.Runs, "run")
-	if len(r.design.Points) > 1 {
-		runs += " per point"
-	}
-	if r.design.Scenario.Runs == 0 {
-		runs += " (--runs for more)"
-	}
-	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.Scenario.Seed.Value, 10))
-	t.Row("ended", r.endsText())
 }
 
 // countedRow says which nodes the shown metrics count, or returns "" if they leave none out.
@@ -173,7 +158,7 @@ func (r *Report) followsSweep(s scenario.Setting) bool {
 func (r *Report) valuesOf(name string) (values []string) {
 	for _, p := range r.design.Points {
 		if i := slices.IndexFunc(p.Settings, func(s scenario.Setting) bool { return s.Name == name }); i >= 0 {
-			values = append(values, p.Settings[i].Value.Text)
+			values = append(values, valueLabel(name, p.Settings[i].Value))
 		}
 	}
 	return values
@@ -208,13 +193,12 @@ func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
 
 // paramsOfSweptOwners lists the parameters that only some points have, because their protocol, membership or topology
 // is swept. It takes only the parameters that isChosen accepts, and writes them as in "for gossipsub: d 8".
-func (r *Report) paramsOfSweptOwners(varies map[string]bool,
-	isChosen func(ownerName string, s scenario.Setting) bool) (params []string) {
+func (r *Report) paramsOfSweptOwners(isChosen func(ownerName string, s scenario.Setting) bool) (params []string) {
 	var listed []scenario.Setting       // each chosen parameter once
 	owners := make(map[string][]string) // the names of the owners of each parameter
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {
-			if !varies[s.Owner] || varies[s.Name] {
+			if !r.design.Sweeps(s.Owner) || r.design.Sweeps(s.Name) {
 				continue
 			}
 			ownerName := p.Values[s.Owner].Text // for example, gossipsub if s.Owner is "protocol"
@@ -231,7 +215,7 @@ func (r *Report) paramsOfSweptOwners(varies map[string]bool,
 
 	// Consecutive parameters with the same owners share one "for ...:".
 	for i, s := range listed {
-		entry := r.nameOf(s.Name) + text.NoBreak + s.Value.Shown()
+		entry := r.settingLabel(s)
 		hasNewOwners := i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name])
 		if hasNewOwners {
 			entry = "for " + text.And(owners[s.Name]) + ": " + entry

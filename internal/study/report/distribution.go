@@ -43,6 +43,7 @@ func (p population) fractionUpTo(x float64) float64 {
 type distribution struct {
 	population
 	heading heading
+	in      scale
 	of      *Summary
 }
 
@@ -58,7 +59,7 @@ func locationStatistic(name, title string, of func(ascending []float64) float64)
 		if len(d.values) == 0 {
 			return "-"
 		}
-		return withDigits(of(d.values), digitsToTell(d.values[0], d.values[len(d.values)-1]))
+		return d.in.withDigits(of(d.values), digitsToTell(d.values[0], d.values[len(d.values)-1]))
 	}}
 }
 
@@ -135,7 +136,8 @@ func binsOf(all []distribution) (b binning, hasBins bool) {
 		if len(d.values) > 0 {
 			least, most = min(least, d.values[0]), max(most, d.values[len(d.values)-1])
 		}
-		b.areWhole = b.areWhole && !slices.ContainsFunc(d.values, func(x float64) bool { return x != math.Trunc(x) })
+		hasDecimals := slices.ContainsFunc(d.values, func(x float64) bool { return x != math.Trunc(x) })
+		b.areWhole = b.areWhole && !hasDecimals && !d.in.isSymbol // a time or a percentage is whole only by chance
 	}
 	hasRange := least < most && !math.IsInf(most-least, 0) && !NearlyEqual(least, most)
 	if !hasRange {
@@ -146,7 +148,7 @@ func binsOf(all []distribution) (b binning, hasBins bool) {
 	b.digits = digitsToTell(least, most) + 1
 	b.first = math.Floor(least/b.width + edgeRounding)
 	b.last = math.Floor(most/b.width + edgeRounding)
-	if !b.areWhole { // the last bin includes its upper edge, so that a coverage of 1 gets no bin from 1 to 1.1
+	if !b.areWhole { // the last bin includes its upper edge, so that a coverage of 100% gets no bin above it
 		b.last = math.Ceil(most/b.width-edgeRounding) - 1
 	}
 	return b, true

@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strings"
 
 	"gossip/internal/model/fault"
 	"gossip/internal/model/measure"
@@ -259,15 +258,6 @@ func (r *Report) anyStat(metric string, holds func(*Stat) bool) bool {
 	return slices.ContainsFunc(r.Points, func(p Summary) bool {
 		return p.Metrics[metric] != nil && holds(p.Metrics[metric])
 	})
-}
-
-// pointName lists the swept settings of a point with their values, as in "loss 0.1, k 3".
-func (r *Report) pointName(p Summary) string {
-	parts := r.sweptTexts(p)
-	for i, axis := range r.design.Swept {
-		parts[i] = r.nameOf(axis.Name) + " " + parts[i]
-	}
-	return strings.Join(parts, ", ")
 }
 
 // liarMetrics names the metrics that show what liars achieve.

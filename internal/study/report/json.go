@@ -113,7 +113,7 @@ func (r *Report) addNotes(result *Result) {
 
 	// These two kinds say how the command line became the field "scenario". Results that are repeated from that field,
 	// or merged from shards, cannot have them, and must still be equal. The command prints them on standard error.
-	notes := r.notesWithoutHead(noted, note.Arguments, note.Default)
+	notes := r.notesWithOrigin(noted, note.Arguments, note.Default)
 	for _, n := range notes {
 		if r.isAboutSomePoints(n) {
 			for _, i := range n.points() {
@@ -123,11 +123,11 @@ func (r *Report) addNotes(result *Result) {
 	}
 
 	notes = slices.DeleteFunc(notes, func(n cellNote) bool { return n.isRestated })
-	for _, n := range r.unmarked(notes) {
+	for _, n := range r.unmarked(notes, r.pointAsTyped) {
 		list := result.listFor(n)
 		*list = append(*list, n.String())
 	}
-	result.Warnings = append(result.Warnings, r.missedNodesNotes(noted...)...)
+	result.Warnings = append(result.Warnings, r.missedNodesNotes(r.pointAsTyped, noted...)...)
 }
 
 // listFor returns the field that a note belongs in.

@@ -56,7 +56,8 @@ func newNotes(level note.Importance, texts ...string) (notes []cellNote) {
 	return notes
 }
 
-// HeadKinds lists the kinds of notes that the head of the text shows, in its order.
+// HeadKinds lists the kinds of notes that say how the settings were read. The text has them among its details,
+// and other formats print them ahead of the runs.
 func HeadKinds() []note.Kind {
 	return []note.Kind{note.Default, note.Param, note.Arguments, note.Graph, note.Latency, note.Data}
 }
@@ -89,9 +90,9 @@ func (r *Report) settingNotes() (notes []cellNote) {
 	return notes
 }
 
-// notesWithoutHead is like notes, for the formats that lack the head of the text. It adds what the head says about the
+// notesWithOrigin is like notes, for the formats that lack the details of the text. It adds what these say about the
 // origin.
-func (r *Report) notesWithoutHead(shown []string, except ...note.Kind) []cellNote {
+func (r *Report) notesWithOrigin(shown []string, except ...note.Kind) []cellNote {
 	notes := slices.Concat(r.originNotes(shown), r.notes(shown, except...))
 	slices.SortStableFunc(notes, byImportance)
 	return notes
@@ -109,10 +110,10 @@ func (r *Report) isAboutSomePoints(n cellNote) bool {
 }
 
 // unmarked returns notes for a format without marks. A caveat about some points then says where it applies.
-func (r *Report) unmarked(notes []cellNote) (list note.List) {
+func (r *Report) unmarked(notes []cellNote, nameOf pointNamer) (list note.List) {
 	for _, n := range notes {
 		if r.isAboutSomePoints(n) {
-			n.Text = r.placeOf(n) + ", " + n.Text
+			n.Text = r.placeOf(n, nameOf) + ", " + n.Text
 		}
 		list = append(list, n.Note)
 	}
@@ -120,10 +121,10 @@ func (r *Report) unmarked(notes []cellNote) (list note.List) {
 }
 
 // placeOf says how many points a caveat concerns. With rows, which never have marks, it names a single point.
-func (r *Report) placeOf(n cellNote) string {
+func (r *Report) placeOf(n cellNote, nameOf pointNamer) string {
 	points := n.points()
 	if len(points) == 1 && r.design.Scenario.Per != "" {
-		return "with " + r.pointName(r.Points[points[0]])
+		return "with " + nameOf(r.Points[points[0]])
 	}
 	return fmt.Sprintf("at %d of %d points", len(points), len(r.Points))
 }
@@ -179,14 +180,14 @@ func (f footnotes) write(page text.Page) {
 // CSVNotes returns the lines that accompany CSV output, which has no place for notes. It leaves out the HeadKinds,
 // which the command prints before the runs.
 func (r *Report) CSVNotes() []string {
-	notes := r.notesWithoutHead(r.notedMetrics(), HeadKinds()...)
-	return append(r.unmarked(notes).Paragraphs(), r.statusLines()...)
+	notes := r.notesWithOrigin(r.notedMetrics(), HeadKinds()...)
+	return append(r.unmarked(notes, r.pointAsTyped).Paragraphs(), r.statusLines()...)
 }
 
 // LaTeXNotes is like CSVNotes for a LaTeX table, whose own notes are only comments. It leaves out the footnotes.
 func (r *Report) LaTeXNotes() []string {
-	_, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics(), HeadKinds()...))
-	return append(r.unmarked(notes).Paragraphs(), r.statusLines()...)
+	_, notes := r.splitFootnotes(r.notesWithOrigin(r.notedMetrics(), HeadKinds()...))
+	return append(r.unmarked(notes, r.pointAsTyped).Paragraphs(), r.statusLines()...)
 }
 
 // NotesOfFirstRun returns the notes for an output that shows only the first run of a design, without a table of
@@ -195,7 +196,7 @@ func NotesOfFirstRun(d *experiment.Design, run experiment.Run) note.List {
 	made := make([]*experiment.Run, len(d.Points)*d.Runs)
 	made[0] = &run
 	r := New(d, made)
-	return r.unmarked(r.notes(nil))
+	return r.unmarked(r.notes(nil), r.pointAsTyped)
 }
 
 // statusLines returns the hash of the traces if it was asked for, and says if some runs were not finished.

@@ -25,8 +25,8 @@ func unwrapped(lines string) string { return strings.Join(strings.Fields(lines),
 func TestASweepIsOneTableThatFits(t *testing.T) {
 	for _, c := range []struct{ flags, fault, heading string }{
 		{"circular,random-regular,power-law -n 500 --runs 5", "crash 0..90%:30%",
-			"TOPOLOGY CRASH_FRACTION COVERAGE T_LAST [s]"},
-		{"-n 20,30", "", "NUM_NODES COVERAGE TRAFFIC T_AVG [s] T_LAST [s]"},
+			"TOPOLOGY CRASH_FRACTION COVERAGE TRAFFIC T_LAST [%] [ms]"},
+		{"-n 20,30", "", "NUM_NODES COVERAGE TRAFFIC T_AVG T_LAST 20 100%"},
 		{"full --loss 3%,30% -n 2,6 --membership swim --messages 0 --until 10s", "",
 			"LOSS NUM_NODES FALSE_ALARM_RATE FALSE_SUSPICIONS MEMBER_BANDWIDTH [1/node/h] [B/node/s]"},
 	} {
@@ -45,14 +45,14 @@ func TestACaveatAboutSomeRowsIsAMark(t *testing.T) {
 	r := reportOf(t, designOf(t, "line -n 11,21 --latency 10ms --metrics coverage,t_last", "crash 11"))
 
 	out := printed(t, r)
-	assert.Contains(t, unwrapped(out), "11 1 0.09 21 0.5 0.09 a a t"+sentence)
+	assert.Contains(t, unwrapped(out), "11 100% 90 ms 21 50% 90 ms a a t"+sentence)
 	assert.NotContains(t, out, "note:")
 
 	var markdown, latex strings.Builder
 	require.NoError(t, r.WriteMarkdown(&markdown))
-	assert.Contains(t, markdown.String(), "| 21 | 0.5 | 0.09<sup>a</sup> |\n\n<sup>a</sup> T"+sentence+".\n")
+	assert.Contains(t, markdown.String(), "| 21 | 50 | 90<sup>a</sup> |\n\n<sup>a</sup> T"+sentence+".\n")
 	require.NoError(t, r.WriteLaTeX(&latex))
-	assert.Contains(t, latex.String(), `21 & $0.5$ & $0.09$\rlap{$^{a}$} \\`)
+	assert.Contains(t, latex.String(), `21 & $50$ & $90$\rlap{$^{a}$} \\`)
 	assert.Contains(t, latex.String(), "\n$^{a}$Times count only")
 
 	points := r.Result().Points
@@ -112,23 +112,23 @@ func TestLostMassIsNamedAsTheCause(t *testing.T) {
 
 func TestTheOriginIsNamed(t *testing.T) {
 	for flags, want := range map[string]string{
-		"circular":           "origin node 1 runs",
-		"grid -n 16":         "origin node 1, with 2 peers (mean 3) runs",
-		"star":               "origin node 1, which is not typical: it has 19 peers (mean 1.9); --from random",
-		"circular,star":      "origin node 1, which is not typical: it has 19 peers in star (mean 1.9); --from random",
+		"circular":           "from node 1 more:",
+		"grid -n 16":         "origin: node 1, with 2 peers (mean 3) more:",
+		"star":               "origin: node 1, which is not typical: it has 19 peers (mean 1.9); --from random",
+		"circular,star":      "origin: node 1, which is not typical: it has 19 peers in star (mean 1.9); --from random",
 		"star -n 11,21":      "it has 10 to 20 peers (mean 1.8 to 1.9)",
-		"star --from 2":      "origin node 2, with 1 peer (mean 1.9) runs",
+		"star --from 2":      "origin: node 2, with 1 peer (mean 1.9) more:",
 		"star --from random": "",
 		"circular --from 2":  "",
 		"star --messages 0":  "",
 
-		"star --membership hyparview": "origin node 1 runs", // the graph has only the first contacts
-		"--preset bitcoin -n 200":     "origin node 1, which is not typical",
+		"star --membership hyparview": "from node 1 more:", // the graph has only the first contacts
+		"--preset bitcoin -n 200":     "origin: node 1, which is not typical",
 	} {
 		r := reportOf(t, designOf(t, flags))
 		out := unwrapped(printed(t, r))
 		if want == "" {
-			assert.NotContains(t, out, "origin node", flags)
+			assert.NotRegexp(t, "(origin:|from) node", out, flags)
 			continue
 		}
 		assert.Contains(t, out, want, flags)
@@ -170,7 +170,7 @@ func TestADeadlineDoesNotCutTheCoverageShort(t *testing.T) {
 
 func TestLargeValuesAreScaled(t *testing.T) {
 	const flags = "full --size 1MB --protocol dedup --runs 2 --metrics payload_bytes,traffic -n "
-	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11")))), "100 100 MB")
+	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11")))), "payload_bytes 100 MB")
 	assert.Contains(t, unwrapped(printed(t, reportOf(t, designOf(t, flags+"11,41")))),
 		"NUM_NODES PAYLOAD_BYTES [MB] TRAFFIC 11 100 9.091 41 1,600 39.02")
 

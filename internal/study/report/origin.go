@@ -27,8 +27,8 @@ func (r *Report) originName(p Summary) string {
 	return "node " + text.Printable(nodename.FromFile(r.design.File).Spell(p.Setup.Load.Node))
 }
 
-// originRow returns what the head says about the origin. It returns "" if the shown metrics are not about the
-// messages, or if the head has nothing to add to the value of --from.
+// originRow returns what the details say about the origin. It returns "" if the shown metrics are not about the
+// messages, or if there is nothing to add to the value of --from.
 func (r *Report) originRow(shown []string) string {
 	if r.hasOriginOfAttack(shown) {
 		return originOfAttack

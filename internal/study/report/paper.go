@@ -29,7 +29,7 @@ type paperTable struct {
 const markSeparator = "\x00"
 
 func (r *Report) paperTable() (t paperTable) {
-	marked, notes := r.splitFootnotes(r.notesWithoutHead(r.notedMetrics()))
+	marked, notes := r.splitFootnotes(r.notesWithOrigin(r.notedMetrics()))
 	for _, n := range marked {
 		t.footnotes = append(t.footnotes, sentenceOf(text.Printable(n.Text)))
 	}
@@ -70,6 +70,9 @@ func (r *Report) caption(values string, notes []cellNote) []string {
 	caption := []string{settings, values}
 	if r.design.Baseline != nil && r.design.Scenario.Per == "" {
 		caption = append(caption, "Differences are between runs with the same seed.")
+		if slices.ContainsFunc(r.mainMetrics(), isFraction) {
+			caption = append(caption, "Differences of percentages are in percentage points.")
+		}
 		if explanation := r.explainDifferences(r.mainMetrics()); explanation != "" {
 			caption = append(caption, explanation)
 		}
@@ -108,7 +111,7 @@ func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 		for k, m := range columns {
 			mean := scales[k].meanText(p, m.Name)
 			means = append(means, mean+markSeparator+marks[cell{point: i, metric: m.Name}])
-			differences = append(differences, scales[k].differenceText(p, m.Name))
+			differences = append(differences, scales[k].differenceText(p.difference(m.Name)))
 		}
 
 		t.rows = append(t.rows, means)
@@ -118,17 +121,14 @@ func (r *Report) fillWithPoints(t *paperTable, marks map[cell]string) {
 	}
 
 	t.differenceHeading = "Difference from " +
-		r.baselineText(func(name string) string { return d.Scenario.SettingText(name, d.Baseline[name]) })
+		r.baselineText(func(name string) string { return paperSetting(d.Scenario, name, d.Baseline[name]) })
 }
 
 // paperKeys returns the first cells of a point's row, which hold its swept values.
-func (r *Report) paperKeys(p Summary) []string {
-	cells := r.sweptTexts(p)
-	for i, axis := range r.design.Swept {
-		if axis.Name != "topology" { // keep the cell of the topology, which also has its parameter
-			value := r.design.Scenario.ValueText(axis.Name, p.Values[axis.Name])
-			cells[i] = text.Printable(value)
-		}
+func (r *Report) paperKeys(p Summary) (cells []string) {
+	for _, axis := range r.design.Swept {
+		value := paperValue(r.design.Scenario, axis.Name, p.sweptValue(axis.Name))
+		cells = append(cells, text.Printable(value))
 	}
 	return cells
 }

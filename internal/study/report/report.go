@@ -118,17 +118,5 @@ func (r *Report) withAxisMetrics(metrics []measure.Metric) []measure.Metric {
 	return metrics
 }
 
-// sweptTexts returns the values of the swept settings at a point.
-func (r *Report) sweptTexts(p Summary) (cells []string) {
-	for _, axis := range r.design.Swept {
-		cell := p.Values[axis.Name].Shown()
-		if axis.Name == "topology" {
-			cell = p.TopologyText()
-		}
-		cells = append(cells, text.Printable(cell))
-	}
-	return cells
-}
-
 // nameOf returns the name under which the user has given a setting.
 func (r *Report) nameOf(setting string) string { return r.design.Scenario.ShownName(setting) }

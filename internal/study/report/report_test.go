@@ -25,7 +25,7 @@ func TestFromWordsToACurve(t *testing.T) {
 	assert.Equal(t, []float64{10, 20}, chart.Series[0].X)
 	var output strings.Builder
 	require.NoError(t, report.WriteText(text.Page{Writer: &output}))
-	assert.Contains(t, output.String(), "num_nodes 10, 20\n")
+	assert.Contains(t, output.String(), "\n20         100% ")
 }
 
 func TestTheReportNamesParametersOfOnlySomeProtocols(t *testing.T) {
@@ -37,17 +37,17 @@ func TestTheReportNamesParametersOfOnlySomeProtocols(t *testing.T) {
 	require.NoError(t, err)
 	var output strings.Builder
 	require.NoError(t, report.WriteText(text.Page{Writer: &output}))
-	assert.Regexp(t, `\nparams +for gossipsub: d 3, for inv: relay blocks\n`, output.String())
+	assert.Regexp(t, `\nparams: for gossipsub: d 3, for inv: relay blocks\n`, output.String())
 }
 
 func TestTheReportNamesEachGivenParameterOnce(t *testing.T) {
 	for _, test := range []struct{ flags, param, row string }{
-		{"--membership hyparview,sampling --protocol rumor", "sampling_size=20", "params for sampling:"},
-		{"--membership swim,phi --preset consul-lan", "swim_interval=2s", "params for swim:"},
-		{"--protocol dedup,rumor", "k=3", "params for rumor:"},
-		{"--protocol hybrid,rumor", "k=3", "fixed"},
-		{"--protocol dedup,rumor", "linger=3ms", "fixed"},
-		{"--protocol antientropy --param digest=ranges,bloom", "bloom_hashes=3", "fixed"},
+		{"--membership hyparview,sampling --protocol rumor", "sampling_size=20", "params: for sampling:"},
+		{"--membership swim,phi --preset consul-lan", "swim_interval=2s", "params: for swim:"},
+		{"--protocol dedup,rumor", "k=3", "params: for rumor:"},
+		{"--protocol hybrid,rumor", "k=3", "settings:"},
+		{"--protocol dedup,rumor", "linger=3ms", "settings:"},
+		{"--protocol antientropy --param digest=ranges,bloom", "bloom_hashes=3", "settings:"},
 	} {
 		d := designOf(t, test.flags+" -n 4 --runs 1 --param "+test.param)
 		require.NoError(t, d.Fit(1<<30))
@@ -57,8 +57,7 @@ func TestTheReportNamesEachGivenParameterOnce(t *testing.T) {
 		require.NoError(t, report.WriteText(text.Page{Writer: &output}))
 
 		entry := strings.Replace(test.param, "=", " ", 1)
-		row := strings.Replace(test.row, " ", " +", 1)
-		assert.Regexp(t, `\n`+row+`(.|\n )* `+entry, output.String(), test.flags)
+		assert.Regexp(t, `\n`+test.row+`(.|\n )* `+entry, output.String(), test.flags)
 		assert.Equal(t, 1, strings.Count(output.String(), entry), test.flags)
 
 		name, _, _ := strings.Cut(test.param, "=")

@@ -110,6 +110,8 @@ func (r *Report) rowHeading(m measure.Metric, in scale) heading {
 	unit := r.unitInRows(m)
 	isRate := unit != r.unitOf(m.Unit) || isRateUnit(unit)
 	switch {
+	case in.isSymbol:
+		h.unit = strings.Replace(unit, r.unitOf(m.Unit), in.name, 1)
 	case in.name != "" && m.Unit == "bytes":
 		h.unit = strings.Replace(unit, "bytes", in.name, 1)
 	case in.name != "":
@@ -164,7 +166,7 @@ func (r *Report) textOf(t *rowTable) *text.Table {
 			unit = "[" + h.unit + "]"
 		}
 		if h.point != nil {
-			point = r.columnName(r.sweptTexts(*h.point))
+			point = r.columnName(r.sweptLabels(*h.point))
 		}
 		if h.point != nil && h.point != t.columns[0].point { // only the column of the first point names the metric
 			name, unit = "", ""
@@ -196,7 +198,7 @@ func (r *Report) textBelow(t *rowTable, keys int, headings ...[]string) *text.Ta
 	for _, line := range t.lines {
 		var swept []string
 		if line.point != nil {
-			swept = r.sweptTexts(*line.point)
+			swept = r.sweptLabels(*line.point)
 		}
 		table.Row(append(swept, line.cells...)...)
 	}

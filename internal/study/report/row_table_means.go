@@ -17,6 +17,9 @@ import (
 // minLinesOfPoint is the least number of lines that a point may use if the points are below each other.
 const minLinesOfPoint = 4
 
+// timeDigits is the number of significant digits that shows the time of a row, but not its rounding errors.
+const timeDigits = 12
+
 // An excerpt has some of the rows of one or more points. Each row has the values of all points for the first metric,
 // then those for the second metric, and so on.
 type excerpt struct {
@@ -182,14 +185,15 @@ func withoutRepeats(rows []row) (kept []row) {
 // tableOfMeans returns the table for one excerpt of all points, or for an excerpt of each point.
 func (r *Report) tableOfMeans(excerpts []excerpt, metrics []measure.Metric, hasIntervals bool) *rowTable {
 	t := &rowTable{keys: []heading{{name: "message"}}, shortening: r.shorteningOf(excerpts, metrics)}
+	clock := r.scaleOfTimes(excerpts)
 	if r.rowKind() == measure.PerTime {
-		t.keys = []heading{{name: "time", unit: r.unitOf("time")}}
+		t.keys = []heading{{name: "time", unit: cmp.Or(clock.name, r.unitOf("time"))}}
 	}
 	if !hasIntervals && r.design.Runs > 1 {
 		t.meaning = "Values are means over the runs."
 	}
 
-	scales := scalesOfExcerpts(excerpts, metrics)
+	scales := r.scalesOfExcerpts(excerpts, metrics)
 	for i, m := range metrics {
 		t.columns = append(t.columns, r.rowHeading(m, scales[i]))
 	}
@@ -202,7 +206,7 @@ func (r *Report) tableOfMeans(excerpts []excerpt, metrics []measure.Metric, hasI
 		for _, x := range e.rows {
 			cells := []string{strconv.Itoa(x.id)}
 			if r.rowKind() == measure.PerTime {
-				cells[0] = strconv.FormatFloat(x.time, 'f', -1, 64)
+				cells[0] = withDigits(x.time/clock.factor, timeDigits)
 			}
 			for i, value := range x.values {
 				cells = append(cells, meanCell(value, scales[i/columnsOfMetric], hasIntervals))
@@ -213,8 +217,19 @@ func (r *Report) tableOfMeans(excerpts []excerpt, metrics []measure.Metric, hasI
 	return t
 }
 
+// scaleOfTimes returns the scale for the times of the rows.
+func (r *Report) scaleOfTimes(excerpts []excerpt) scale {
+	var times []float64
+	for _, e := range excerpts {
+		for _, x := range e.rows {
+			times = append(times, x.time)
+		}
+	}
+	return symbolScale(r.unitOf("time"), times)
+}
+
 // scalesOfExcerpts returns the scale of each metric.
-func scalesOfExcerpts(excerpts []excerpt, metrics []measure.Metric) (scales []scale) {
+func (r *Report) scalesOfExcerpts(excerpts []excerpt, metrics []measure.Metric) (scales []scale) {
 	means := make([][]float64, len(metrics))
 	for _, e := range excerpts {
 		for _, x := range e.rows {
@@ -228,7 +243,7 @@ func scalesOfExcerpts(excerpts []excerpt, metrics []measure.Metric) (scales []sc
 	}
 
 	for i, m := range metrics {
-		scales = append(scales, scaleFor(m, means[i]))
+		scales = append(scales, r.scaleFor(m, means[i]))
 	}
 	return scales
 }

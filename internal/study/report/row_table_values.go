@@ -21,7 +21,7 @@ func (r *Report) layoutsOfValues(metrics []measure.Metric) []*rowTable {
 		count += r.countRows(*p)
 	}
 	if count <= maxLines {
-		return []*rowTable{r.listOfRows(metrics, true)}
+		return []*rowTable{r.listOfRows(metrics)}
 	}
 
 	var columns []distribution
@@ -60,8 +60,8 @@ func (r *Report) countRows(p Summary) (count int) {
 	return count
 }
 
-// listOfRows returns a table with a line for each node or run. Without units, the values are not scaled either.
-func (r *Report) listOfRows(metrics []measure.Metric, hasUnits bool) *rowTable {
+// listOfRows returns a table with a line for each node or run.
+func (r *Report) listOfRows(metrics []measure.Metric) *rowTable {
 	t := &rowTable{keys: []heading{{name: "run"}}, meaning: "Each value is from a single run."}
 	if r.rowKind() == measure.PerNode {
 		t.keys = append(t.keys, heading{name: "node"})
@@ -69,14 +69,9 @@ func (r *Report) listOfRows(metrics []measure.Metric, hasUnits bool) *rowTable {
 		t.details = []heading{{name: "ended"}, {name: "seed"}}
 	}
 
-	scales := slices.Repeat([]scale{{factor: 1}}, len(metrics))
+	scales := r.scalesOfColumns(metrics)
 	for i, m := range metrics {
-		h := heading{name: m.Name}
-		if hasUnits {
-			scales[i] = r.scaleOf(m)
-			h = r.rowHeading(m, scales[i])
-		}
-		t.columns = append(t.columns, h)
+		t.columns = append(t.columns, r.rowHeading(m, scales[i]))
 	}
 
 	page := text.Page{Label: nodename.FromFile(r.design.File).Label}
@@ -102,7 +97,7 @@ func (r *Report) listOfRows(metrics []measure.Metric, hasUnits bool) *rowTable {
 func (r *Report) distributionsOf(m measure.Metric, points []*Summary) (all []distribution) {
 	in := r.scaleOf(m)
 	for _, p := range points {
-		d := distribution{population: r.populationOf(*p, m), heading: r.rowHeading(m, in), of: p}
+		d := distribution{population: r.populationOf(*p, m), heading: r.rowHeading(m, in), in: in, of: p}
 		for i := range d.values {
 			d.values[i] /= in.factor
 		}

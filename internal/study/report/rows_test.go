@@ -37,12 +37,13 @@ func csvColumns(t *testing.T, r *Report) map[string]string {
 	return columns
 }
 
-// textBelowHead returns the text of a report without its head. Single bars separate the cells.
-func textBelowHead(t *testing.T, r *Report) string {
+// tableAndNotes returns the text of a report without its headline and details. Single bars separate the cells.
+func tableAndNotes(t *testing.T, r *Report) string {
 	t.Helper()
 	var out strings.Builder
 	require.NoError(t, r.WriteText(text.Page{Writer: &out}))
 	_, rest, _ := strings.Cut(out.String(), "\n\n")
+	rest = regexp.MustCompile(`\n(faults|settings|origin): `).Split(rest, 2)[0]
 	return regexp.MustCompile("  +").ReplaceAllString(rest, "|")
 }
 
@@ -83,40 +84,41 @@ func TestRowsInCSV(t *testing.T) {
 
 func TestPointsAreColumnsOverTime(t *testing.T) {
 	r := reportOf(t, designOf(t, "line -n 2,4 --protocol dedup --synchronous --per time --metrics residue"))
-	assert.Equal(t, `TIME [rounds]|RESIDUE
+	assert.Equal(t, `TIME [rounds]|RESIDUE [%]
 |num_nodes 2|num_nodes 4
-0|0.5|0.75
-1|0|0.5
-2|0|0.25
+0|50|75
+1|0|50
+2|0|25
 3|0|0
-`, textBelowHead(t, r))
+`, tableAndNotes(t, r))
 }
 
 func TestALongTableHasALongerStep(t *testing.T) {
 	const flags = "line -n 101 --protocol dedup --latency 10ms --per time --metrics coverage,payload_messages"
-	got := textBelowHead(t, reportOf(t, designOf(t, flags)))
-	assert.Contains(t, got, "TIME [s]|COVERAGE|PAYLOAD_MESSAGES [packets/s]\n"+
-		"0|0.009901|-\n0.05|0.05941|120\n0.1|0.1089|100\n")
-	assert.Contains(t, got, "\n1|1|80\n\nEach rate is the mean since the row above; -o csv has all rows.\n")
+	got := tableAndNotes(t, reportOf(t, designOf(t, flags)))
+	assert.Contains(t, got, "TIME [ms]|COVERAGE [%]|PAYLOAD_MESSAGES [packets/s]\n"+
+		"0|0.9901|-\n50|5.941|120\n100|10.89|100\n")
+	assert.Contains(t, got, "\n1,000|100|80\n\nEach rate is the mean since the row above; -o csv has all rows.\n")
 }
 
 func TestNodesAreSummedUpByTheValueOfAgainst(t *testing.T) {
 	const star = "star -n 20 --protocol dedup --latency 10ms --from 2 "
 	r := reportOf(t, designOf(t, star+"--per node --metrics t --against hop"))
-	const want = "HOP|NODES|T [s]\n0|2|0\n1|2|0.01\n2|36|0.02\n\n" +
+	const want = "HOP|NODES|T [ms]\n0|2|0\n1|2|10\n2|36|20\n\n" +
 		"The table sums up 40 nodes of 2 runs; -o csv has all rows.\n"
-	assert.Equal(t, want, textBelowHead(t, r))
+	assert.Equal(t, want, tableAndNotes(t, r))
 }
 
 func TestRunsOfVeryDifferentLengthsHaveTheirOwnSteps(t *testing.T) {
 	r := reportOf(t, designOf(t, "line -n 3,101 --protocol dedup --synchronous --per time --metrics coverage"))
-	assert.Contains(t, textBelowHead(t, r), "NUM_NODES|TIME [rounds]|COVERAGE\n3|0|0.3333\n3|1|0.6667\n3|2|1\n101|0|")
+	assert.Contains(t, tableAndNotes(t, r),
+		"NUM_NODES|TIME [rounds]|COVERAGE [%]\n3|0|33.33\n3|1|66.67\n3|2|100\n101|0|")
 }
 
 func TestConstantStretchesTakeTwoLines(t *testing.T) {
 	r := reportOf(t, designOf(t, shortLine+"--per message --messages 500 --metrics ldh"))
 	const want = "MESSAGE|LDH\n1|3\n500|3\n\nRepeated rows are not shown; -o csv has all rows.\n"
-	assert.Equal(t, want, textBelowHead(t, r))
+	assert.Equal(t, want, tableAndNotes(t, r))
 }
 
 func TestManyNodesBecomeADistribution(t *testing.T) {
@@ -142,7 +144,7 @@ nodes in [25, 30)|5
 The table sums up 39 nodes of 1 run; -o csv has all rows.
 
 note: no value for hop in some nodes: no message reached them
-`, textBelowHead(t, r))
+`, tableAndNotes(t, r))
 }
 
 func TestHistogram(t *testing.T) {
@@ -217,5 +219,5 @@ func TestTheMetricOfAgainstIsAColumn(t *testing.T) {
 
 func TestTheEstimateStandsBesideTheTrueValue(t *testing.T) {
 	r := reportOf(t, designOf(t, "full -n 1001,2002 --protocol averaging --synchronous --runs 1"))
-	assert.Regexp(t, `\|ESTIMATE\|TRUE_VALUE\n.*\n.*\|501\|501\n.*\|1,001.5\|1,001.5\n`, textBelowHead(t, r))
+	assert.Regexp(t, `\|ESTIMATE\|TRUE_VALUE\n.*\n.*\|501\|501\n.*\|1,001.5\|1,001.5\n`, tableAndNotes(t, r))
 }

@@ -173,23 +173,6 @@ func (r *Report) endsText() string {
 	return strings.Join(parts, ", ")
 }
 
-// statText writes a mean with its interval: 16.79±0.12 (in 9 runs).
-func statText(s *Stat) string {
-	if s == nil {
-		return "-"
-	}
-	mean, ci := meanText(*s)
-	return joinInterval(mean, ci, s)
-}
-
-// joinInterval joins the texts of a mean and of its interval, as statText shows them.
-func joinInterval(mean, ci string, s *Stat) string {
-	if s.CI95 == nil || *s.CI95 == 0 {
-		return mean + runsSuffix(s)
-	}
-	return mean + "±" + ci + runsSuffix(s)
-}
-
 // runsSuffix says how many runs have a value, if not all have one.
 func runsSuffix(s *Stat) string {
 	if s.Runs == 0 {

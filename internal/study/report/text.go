@@ -11,14 +11,14 @@ import (
 
 // This file writes a report as text.
 
-// WriteText writes what all points have in common, and then a table with its notes.
+// WriteText writes a line that says what ran, a table with its notes, and then the remaining details.
 func (r *Report) WriteText(page text.Page) error {
 	s := r.design.Scenario
 	shown := r.shownMetrics()
 	marked, notes := r.splitFootnotes(r.notes(shown, HeadKinds()...))
 
-	r.head(shown).Write(page)
-	page.Printf("\n")
+	headline, otherSettings := r.headline()
+	page.Printf("%s\n\n", headline)
 	r.writeTable(page, marked)
 
 	if r.design.Baseline != nil {
@@ -26,18 +26,31 @@ func (r *Report) WriteText(page text.Page) error {
 	}
 	if s.ListsRuns() && s.Per == "" { // --every-run adds its table to that of the points
 		page.Printf("\n")
-		r.textOf(r.listOfRows(r.columns(), false)).Write(page)
+		r.textOf(r.listOfRows(r.columns())).Write(page)
 	}
 	r.writeVerdicts(page, shown)
 
-	lines := append(r.unmarked(notes).Brief(), r.statusLines()...)
-	if s.Per == "" && !isSubset(scenario.MetricNames(r.metrics()), shown) {
-		lines = append(lines, "--metrics all shows all metrics; gossip help simulate-metrics defines them.")
-	}
+	lines := append(r.unmarked(notes, r.pointLabel).Brief(), r.statusLines()...)
 	for _, line := range lines {
 		page.Printf("\n%s\n", line)
 	}
+
+	details := r.details(otherSettings, shown)
+	details.Add("more", r.moreRow(shown))
+	details.Write(page)
 	return nil
+}
+
+// moreRow says how to get the metrics that are not shown, and more runs. It returns "" if there are no other metrics.
+func (r *Report) moreRow(shown []string) string {
+	const metrics = "--metrics all (see gossip help simulate-metrics)"
+	switch s := r.design.Scenario; {
+	case s.Per != "" || isSubset(scenario.MetricNames(r.metrics()), shown):
+		return ""
+	case s.Runs == 0:
+		return "--runs N, " + metrics
+	}
+	return metrics
 }
 
 // writeTable writes the table of results: the rows of --per, the points of a sweep, or the metrics of a single point.
@@ -68,7 +81,7 @@ func isSubset(names, of []string) bool {
 // metricTable returns the table for a report with a single point. It has a row for each metric. A single run has no
 // statistics, and a table that is too wide omits the standard deviation.
 func (r *Report) metricTable() *text.Table {
-	rows := [][]string{{"METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT"}}
+	rows := [][]string{{"METRIC", "MEAN±95% CI", "SD", "MIN", "MAX"}}
 	for _, m := range r.rows() {
 		rows = append(rows, r.metricRow(m))
 	}
@@ -86,58 +99,49 @@ func (r *Report) metricTable() *text.Table {
 		return &t
 	}
 
-	const name, mean, ci, sd, least, most, unit = 0, 1, 2, 3, 4, 5, 6
+	const name, mean, sd, least, most = 0, 1, 2, 3, 4
 	if len(r.Points[0].Runs) == 1 {
 		rows[0][mean] = "VALUE"
-		return withColumns(name, mean, unit)
+		return withColumns(name, mean)
 	}
-	if whole := withColumns(name, mean, ci, sd, least, most, unit); whole.Fits() {
+	if whole := withColumns(name, mean, sd, least, most); whole.Fits() {
 		return whole
 	}
-	return withColumns(name, mean, ci, least, most, unit)
+	return withColumns(name, mean, least, most)
 }
 
 // metricRow returns the row of a metric in metricTable.
 func (r *Report) metricRow(m measure.Metric) []string {
 	p := r.Points[0]
 	if p.Metrics[m.Name] == nil {
-		return []string{m.Name, "-", "-", "-", "-", "-", r.scaledUnit(m)}
+		return []string{m.Name, "-", "-", "-", "-"}
 	}
 
-	in := r.scaleOf(m)
+	in := r.scaleAmongRows(m).withSymbol()
 	st := in.convert(*p.Metrics[m.Name])
-	if st.hasTooFewEqualRuns(p.RunsWith(m.Name)) {
-		st.CI95 = nil // an interval of 0 would claim too much
-	}
-	mean, ci := in.meanAndInterval(st)
 	sd := "-"
 	if st.SD != nil {
-		sd = text.FourDigits(*st.SD)
+		sd = deviationText(*st.SD) + in.suffix
 	}
-	unit := r.scaledUnit(m) + runsSuffix(&st)
-	return []string{m.Name, mean, ci, sd, in.valueText(st.Min), in.valueText(st.Max), unit}
+	least, most := in.valueText(st.Min)+in.suffix, in.valueText(st.Max)+in.suffix
+
+	if unit := r.scaledUnit(m); in.suffix == "" && unit != "" { // a longer unit follows only the mean
+		isOne := st.Min == 1 && st.Max == 1
+		if isOne && slices.Contains([]string{"packets", "nodes", "peers", "events", "hops", "rounds"}, unit) {
+			unit = strings.TrimSuffix(unit, "s")
+		}
+		in.suffix = " " + unit
+	}
+	return []string{m.Name, in.statText(p.Metrics[m.Name]), sd, least, most}
 }
 
 // meanTable returns the table of a sweep. It has a row for each point, and the means of the metrics with their marks.
 func (r *Report) meanTable(columns []measure.Metric, marked footnotes) *text.Table {
 	marks := marked.marks()
-	scales := r.scalesOfColumns(columns)
-
-	var rows [][]string
-	for i, p := range r.Points {
-		if len(p.Runs) == 0 {
-			continue // the experiment was interrupted before this point
-		}
-
-		row := r.keyCells(p)
-		for k, m := range columns {
-			mean := scales[k].meanText(p, m.Name)
-			mark := marks[cell{point: i, metric: m.Name}]
-			row = append(row, strings.TrimSpace(mean+" "+mark))
-		}
-		rows = append(rows, row)
-	}
-	return r.pointTable(columns, rows)
+	return r.pointTable(columns, r.scalesOfColumns(columns), func(point int, metric string, in scale) string {
+		mean := in.meanText(r.Points[point], metric)
+		return strings.TrimSpace(mean + " " + marks[cell{point: point, metric: metric}])
+	})
 }
 
 func (r *Report) scalesOfColumns(columns []measure.Metric) (scales []scale) {
@@ -149,48 +153,76 @@ func (r *Report) scalesOfColumns(columns []measure.Metric) (scales []scale) {
 
 // keyCells returns the cells of a point's row that come before the metrics.
 func (r *Report) keyCells(p Summary) []string {
-	cells := r.sweptTexts(p)
+	cells := r.sweptLabels(p)
 	if r.Interrupted {
 		cells = append(cells, text.Thousands(len(p.Runs)))
 	}
 	return cells
 }
 
-// pointTable adds the headings to the rows of some points. Each row has the keyCells, and then a cell for each metric.
-// The units are beside the names of the metrics, or below them if the table fits only in that way.
-func (r *Report) pointTable(columns []measure.Metric, rows [][]string) *text.Table {
+// A cellWriter returns the cell of a metric at the point with an index. It returns "" if the point has no row.
+type cellWriter func(point int, metric string, in scale) string
+
+// pointTable returns a table with the keyCells of each point, and then a cell for each metric. The unit of a time or a
+// percentage follows each value, and other units are beside the names of the metrics. All units are below these names
+// if the table fits only in that way.
+func (r *Report) pointTable(columns []measure.Metric, scales []scale, cellOf cellWriter) *text.Table {
 	names := r.sweptHeads()
 	if r.Interrupted {
 		names = append(names, "RUNS")
 	}
+
 	namesWithUnits := slices.Clone(names)
 	units := make([]string, len(names))
-	for _, m := range columns {
-		name, unit := strings.ToUpper(m.Name), r.headingUnit(m)
+	var withSymbols []scale
+	for k, m := range columns {
+		name, unit := strings.ToUpper(m.Name), r.headingUnit(m, scales[k])
 		names = append(names, name)
 		units = append(units, unit)
-		namesWithUnits = append(namesWithUnits, strings.TrimSpace(name+" "+unit))
+		if !scales[k].isSymbol {
+			name = joinPresent(" ", name, unit)
+		}
+		namesWithUnits = append(namesWithUnits, name)
+		withSymbols = append(withSymbols, scales[k].withSymbol())
 	}
 
-	withHeadings := func(headings ...[]string) *text.Table {
+	tableIn := func(scales []scale, headings ...[]string) *text.Table {
 		t := &text.Table{Keys: len(r.design.Swept)}
-		for _, row := range slices.Concat(headings, rows) {
+		for _, row := range slices.Concat(headings, r.pointRows(columns, scales, cellOf)) {
 			t.Row(row...)
 		}
 		return t
 	}
-	unitsBeside, unitsBelow := withHeadings(namesWithUnits), withHeadings(names, units)
+	unitsBeside, unitsBelow := tableIn(withSymbols, namesWithUnits), tableIn(scales, names, units)
 	if !unitsBeside.Fits() && unitsBelow.Fits() {
 		return unitsBelow
 	}
 	return unitsBeside
 }
 
+// pointRows returns the rows of pointTable.
+func (r *Report) pointRows(columns []measure.Metric, scales []scale, cellOf cellWriter) (rows [][]string) {
+	for i, p := range r.Points {
+		if len(p.Runs) == 0 {
+			continue // the experiment was interrupted before this point
+		}
+
+		var cells []string
+		for k, m := range columns {
+			cells = append(cells, cellOf(i, m.Name, scales[k]))
+		}
+		if !slices.Contains(cells, "") {
+			rows = append(rows, append(r.keyCells(p), cells...))
+		}
+	}
+	return rows
+}
+
 // headingUnit returns the unit in the heading of a column, such as "[s]". It returns "" if the name of the metric
 // implies the unit.
-func (r *Report) headingUnit(m measure.Metric) string {
-	if name := r.scaleOf(m).name; name != "" {
-		return "[" + name + "]"
+func (r *Report) headingUnit(m measure.Metric, in scale) string {
+	if in.name != "" {
+		return "[" + in.name + "]"
 	}
 
 	if m.Unit == "time" || isRateUnit(m.Unit) || hasUsersUnit(m) {

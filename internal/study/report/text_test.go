@@ -10,6 +10,9 @@ import (
 	"gossip/internal/model/trace"
 )
 
+// unscaled shows values in the plain unit of their metric.
+var unscaled = scale{factor: 1}
+
 func TestMeanText(t *testing.T) {
 	some := func(x float64) *float64 { return &x }
 	for _, tt := range []struct {
@@ -46,8 +49,8 @@ func TestEndsText(t *testing.T) {
 }
 
 func TestThousandsAreSeparatedAlike(t *testing.T) {
-	assert.Equal(t, "4,000", statText(&Stat{Mean: 4000}))
-	assert.Equal(t, "1,000", statText(&Stat{Mean: 999.96}))
-	assert.Equal(t, "7,085±45.5", statText(&Stat{Mean: 7085, CI95: new(45.5)}))
-	assert.Equal(t, "1,051.8±3.4", statText(&Stat{Mean: 1051.8, CI95: new(3.4)}))
+	assert.Equal(t, "4,000", unscaled.statText(&Stat{Mean: 4000}))
+	assert.Equal(t, "1,000", unscaled.statText(&Stat{Mean: 999.96}))
+	assert.Equal(t, "7,085±46", unscaled.statText(&Stat{Mean: 7085, CI95: new(45.5)}))
+	assert.Equal(t, "1,051.8±3.4", unscaled.statText(&Stat{Mean: 1051.8, CI95: new(3.4)}))
 }

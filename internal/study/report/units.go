@@ -1,26 +1,28 @@
 package report
 
 import (
-	"cmp"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
-	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
-	"gossip/internal/study/scenario"
 )
 
-// A scale says how a table shows the values of a metric: large values in a multiple of their unit, and estimates with
-// more digits.
+// A scale says how a table shows the values of a metric: large values in a multiple of their unit, short times in a
+// part of a second, fractions in percent, and estimates with more digits.
 type scale struct {
 	factor float64
-	name   string // such as "MB" or "million"; "" if the factor is 1
+	name   string // such as "MB", "million" or "ms"; "" for the plain unit of the metric
+
+	isSymbol bool   // the name is a whole unit, and short enough to follow each value
+	suffix   string // the text that follows each value; "" if a heading has the unit
 
 	isPrecise  bool // a mean without an interval has preciseDigits
 	isCompared bool // a mean with an interval has them too, because the reader compares it with another metric
 }
+
+// The names of the scales of a fraction, and of a difference between fractions.
+const percent, percentagePoints = "%", "pp"
 
 // preciseDigits is the number of significant digits that shows how close an estimate is to the true value.
 const preciseDigits = 6
@@ -46,12 +48,31 @@ func (r *Report) scaleOf(m measure.Metric) scale {
 			means = append(means, s.Mean)
 		}
 	}
-	return scaleFor(m, means)
+	return r.scaleFor(m, means)
 }
 
-// scaleFor returns the scale for some values of a metric. That is the largest scale that all values above 0 reach, or
-// that some value exceeds a hundredfold.
-func scaleFor(m measure.Metric, values []float64) scale {
+// scaleAmongRows returns the scale of a metric in the table of a single point, where related times share their unit.
+func (r *Report) scaleAmongRows(m measure.Metric) scale {
+	if m.Unit != "time" {
+		return r.scaleOf(m)
+	}
+
+	var means []float64
+	for _, other := range r.rows() {
+		isRelated := other.Unit == m.Unit && other.Family == m.Family
+		if s := r.Points[0].Metrics[other.Name]; s != nil && isRelated {
+			means = append(means, s.Mean)
+		}
+	}
+	return r.scaleFor(m, means)
+}
+
+// scaleFor returns the scale for some values of a metric. For bytes and counts, that is the largest scale that all
+// values above 0 reach, or that some value exceeds a hundredfold.
+func (r *Report) scaleFor(m measure.Metric, values []float64) scale {
+	if in := symbolScale(r.unitOf(m.Unit), values); in.isSymbol {
+		return in
+	}
 	if m.IsPrecise {
 		return scale{factor: 1, isPrecise: true, isCompared: !m.IsStatistic()}
 	}
@@ -68,94 +89,47 @@ func scaleFor(m measure.Metric, values []float64) scale {
 	return chosen
 }
 
-// convert returns statistics in the scale. It omits an interval that is too small to affect the four digits shown of
-// the mean.
-func (c scale) convert(s Stat) Stat {
-	s.Mean /= c.factor
-	s.Min /= c.factor
-	s.Max /= c.factor
-	if s.CI95 == nil {
-		return s
+// symbolScale returns the scale for some fractions or seconds. For another unit, the scale changes nothing.
+func symbolScale(unit string, values []float64) scale {
+	switch unit {
+	case "fraction":
+		return scale{factor: 0.01, name: percent, isSymbol: true}
+	case "s":
+		return timeScale(values)
 	}
-
-	s.SD = new(*s.SD / c.factor)
-	s.CI95 = new(*s.CI95 / c.factor)
-	const negligible = 1e-5 // as a fraction of the mean
-	if *s.CI95 > 0 && *s.CI95 < negligible*math.Abs(s.Mean) {
-		s.CI95 = nil
-		return s
-	}
-
-	if *s.CI95 >= 10 && !c.isCompared { // with such a wide interval, decimal places are meaningless
-		s.Mean = cmp.Or(math.Round(s.Mean), 0) // cmp.Or turns -0 into 0
-		s.CI95 = new(math.Round(*s.CI95))
-	}
-	return s
+	return scale{factor: 1}
 }
 
-// meanText writes the mean of a metric at a point in the scale, with its interval.
-func (c scale) meanText(p Summary, metric string) string {
-	s := p.Metrics[metric]
-
-	// The interval of a reference is about the input, and would take the space of a result.
-	if s != nil && isReference(scenario.MetricNamed(metric)) {
-		s = s.withoutInterval()
+// timeScale returns the largest unit that the longest of some times reaches. It keeps milliseconds up to 10 s if the
+// shortest time would otherwise begin with 0.0.
+func timeScale(seconds []float64) scale {
+	shortest, longest := math.Inf(1), 0.0
+	for _, x := range seconds {
+		if x != 0 {
+			shortest, longest = min(shortest, math.Abs(x)), max(longest, math.Abs(x))
+		}
 	}
-	return c.statText(s)
+
+	switch {
+	case longest == 0, longest >= 10, longest >= 1 && shortest >= 0.1:
+		return scale{factor: 1, name: "s", isSymbol: true}
+	case longest >= 1e-3:
+		return scale{factor: 1e-3, name: "ms", isSymbol: true}
+	}
+	return scale{factor: 1e-6, name: "µs", isSymbol: true}
 }
 
-// statText converts a mean to the scale, and writes it with its interval. s may be nil.
-func (c scale) statText(s *Stat) string {
-	if s == nil {
-		return statText(nil)
-	}
+func isFraction(m measure.Metric) bool { return m.Unit == "fraction" }
 
-	converted := c.convert(*s)
-	mean, ci := c.meanAndInterval(converted)
-	return joinInterval(mean, ci, &converted)
-}
-
-// meanAndInterval formats a mean that was converted to the scale, and half the width of its confidence interval.
-func (c scale) meanAndInterval(s Stat) (mean, ci string) {
-	mean, ci = meanText(s)
-	hasInterval := s.CI95 != nil && *s.CI95 > 0
-	if !hasInterval || c.isCompared {
-		mean = c.valueText(s.Mean)
+// withSymbol returns a scale that writes the unit of a time or a percentage after each value.
+func (c scale) withSymbol() scale {
+	switch {
+	case c.name == percent:
+		c.suffix = percent
+	case c.isSymbol:
+		c.suffix = " " + c.name
 	}
-	return mean, ci
-}
-
-// valueText writes a number that was converted to the scale, and that has no interval.
-func (c scale) valueText(x float64) string {
-	if c.isPrecise {
-		return withDigits(x, preciseDigits)
-	}
-	return text.FourDigits(x)
-}
-
-// withDigits writes a number with some significant digits, but at least 4. Like text.FourDigits, it writes the whole
-// integer if that has more.
-func withDigits(x float64, digits int) string {
-	if digits <= 4 || math.Abs(x) >= math.Pow10(digits-1) {
-		return text.FourDigits(x)
-	}
-
-	plain := strconv.FormatFloat(x, 'g', digits, 64)
-	rounded, _ := strconv.ParseFloat(plain, 64) // 999.9999999 is rounded to 1,000, which needs its comma
-	if math.Abs(rounded) < 1000 {
-		return plain
-	}
-	_, decimals, _ := strings.Cut(plain, ".")
-	return text.Fixed(x, len(decimals))
-}
-
-// differenceText writes the difference between a point and its baseline in the scale, with its interval.
-func (c scale) differenceText(p Summary, metric string) string {
-	d := p.difference(metric)
-	if d != nil {
-		d.Stat = c.convert(d.Stat)
-	}
-	return differenceText(d)
+	return c
 }
 
 // unitOf returns the unit of a metric as it is shown: times are in rounds or seconds.
@@ -181,9 +155,14 @@ func isRateUnit(unit string) bool {
 	return strings.HasSuffix(unit, "/s") || strings.HasSuffix(unit, "/h")
 }
 
-// scaledUnit returns the unit of the values of a metric in a table, such as "MB" or "million packets".
+// scaledUnit returns the unit of the values of a metric in a table, such as "MB" or "million packets". It returns
+// "" for a plain number.
 func (r *Report) scaledUnit(m measure.Metric) string {
 	switch name := r.scaleOf(m).name; {
+	case m.Unit == "ratio", m.Unit == "value":
+		return ""
+	case m.Unit == "1/node/h": // the 1 would read as a part of the value
+		return "per node-hour"
 	case name == "":
 		return r.unitOf(m.Unit)
 	case m.Unit == "bytes":

@@ -49,7 +49,7 @@ func (r *Report) writeVerdicts(page text.Page, shown []string) {
 		}
 
 		if len(r.Points) > 1 {
-			sentences = []string{r.pointName(p) + ": " + strings.Join(sentences, " ")}
+			sentences = []string{r.pointLabel(p) + ": " + strings.Join(sentences, " ")}
 		}
 		page.Printf("\n")
 		for _, sentence := range sentences {
