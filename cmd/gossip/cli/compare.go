@@ -114,32 +114,33 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 		return err
 	}
 
-	opts.printNotes(c)
+	if c.wantsJSON() {
+		c.printNotes(opts.network.notes())
+	}
 
 	release := holdSignals() // a second Ctrl-C must not keep Run from stopping the temporary network
 	defer release()
 	report, err := opts.Run(ctx)
-	if err != nil {
-		return err
+	if err == nil {
+		err = c.print(report)
+	}
+	if !c.wantsJSON() {
+		opts.printNotes(c)
+	}
+	if err != nil || len(report.Metrics) == 0 { // there is no text that names the seed
+		opts.network.noteSeed(c)
 	}
 
-	if err := c.print(report); err != nil {
+	if err != nil {
 		return err
 	}
 	return report.Disagreement()
 }
 
-// printNotes says how the settings were understood. Text gets only the most important notes, and JSON all.
+// printNotes says how the settings were understood, in the most important notes.
 func (o *compareOptions) printNotes(c *cli) {
-	notes := o.network.notes()
-	if c.wantsJSON() {
-		c.printNotes(notes)
-		return
-	}
-
-	for _, line := range notes.Brief() {
+	for _, line := range o.network.notes().Brief() {
 		c.inform("%s", line)
 	}
 	notePresetSettings(c, &o.network.Preset, o.network.Topology)
-	o.network.noteSeed(c)
 }

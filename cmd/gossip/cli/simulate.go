@@ -223,6 +223,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	c.setGCPercent(d.GCPercent())
 	opts.printNotes(c, d)
 	if err := opts.writeTrace(ctx, c, d); err != nil {
+		opts.noteSeedWithoutResults(c)
 		return err
 	}
 
@@ -268,6 +269,7 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 	c.eraseProgress()
 	hasSimulationFailed := runErr != nil && o.Command != settings.Run
 	if results.Made == 0 || hasSimulationFailed {
+		o.noteSeedWithoutResults(c)
 		return cmp.Or(runErr, ctx.Err())
 	}
 
@@ -355,13 +357,12 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 		c.warn("--against has no effect without --plot")
 	}
 
-	if !o.Seed.Given {
+	if !o.Seed.Given && !o.printsText(c) {
 		c.noteRandomSeed(o.Seed.Value)
 	}
 
-	hasHead := c.output == outputText && o.shard.Count == 0
 	switch {
-	case hasHead: // the head of the text has the adaptations and the readings
+	case o.printsText(c): // the text has the adaptations and the readings
 		for _, n := range d.Notes.Only(note.Arguments) {
 			if n.IsWarning() { // a misread list should be noticed before its runs are made
 				c.printNote(n)

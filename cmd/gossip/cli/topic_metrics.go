@@ -22,7 +22,8 @@ func newMetricsTopic(c *cli) *cobra.Command {
 	}
 
 	introduction := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds " +
-		"with --synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
+		"with --synchronous. Tables show short times in ms or µs, and fractions in percent; JSON and CSV do not. " +
+		"Live nodes are those that are alive at the end of the run. With several messages, a " +
 		"per-message metric is the mean over the messages that have a value, but " + text.And(pooled) + " take all " +
 		"deliveries together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
 		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +

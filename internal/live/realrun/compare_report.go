@@ -1,8 +1,8 @@
 package realrun
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -50,6 +50,7 @@ type Compared struct {
 	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
 
 	links       []param.Setting // the link settings, for the text output
+	published   int             // the number of messages in each run
 	unconverged error           // set if the real nodes did not compute the mean in time
 }
 
@@ -99,6 +100,10 @@ func newCompared(c *Comparison, real measure.Result, simulated, irregular map[st
 		Subscribers: c.subscribers,
 		Compress:    c.Node.Compress,
 		Entropy:     c.Load.Entropy,
+	}
+
+	if c.Protocol.Info().SpreadsMessages() {
+		r.published = c.Load.Count
 	}
 
 	for metric, value := range real.Values {
@@ -200,41 +205,50 @@ func (r Compared) WriteText(p text.Page) error {
 		return nil // there are no metrics, and Disagreement says why
 	}
 
+	p.Printf("%s\n\n", strings.Join(text.Wrap(r.headline(), text.Width), "\n"))
+	err := r.writeMetrics(p)
 	r.writeSettings(p)
-	p.Printf("\n")
-	return r.writeMetrics(p)
+	return err
 }
 
-func (r Compared) writeSettings(p text.Page) {
-	var head text.Table
-	head.Row("network", text.Printable(r.Topology.Kind)+", "+text.Amount(r.NumNodes, "node")+", seed "+
-		strconv.FormatUint(r.Seed, 10))
-	head.Row("protocol", r.Protocol)
-	if r.Module != "" {
-		head.Row("module", r.Module)
-	}
+// headline says what ran, and how many messages the counts of packets and bytes cover.
+func (r Compared) headline() string {
+	protocols := r.Protocol
 	if r.Membership != catalog.Static {
-		head.Row("membership", r.Membership)
+		protocols += " with " + r.Membership
 	}
 
-	r.addLinkRows(&head, p)
+	totals := ""
+	if r.published > 1 {
+		totals = "totals of " + text.Count(r.published, "message") + ", "
+	}
+
+	graph := text.Printable(report.TopologyName(r.Topology.Kind))
+	return fmt.Sprintf("%s on %s, %s; %sseed %d", protocols, text.Count(r.NumNodes, "node"), graph, totals, r.Seed)
+}
+
+// writeSettings writes the settings that the headline lacks.
+func (r Compared) writeSettings(p text.Page) {
+	var details text.Details
+	details.Add("module", r.Module)
+	r.addLinkRows(&details, p)
 	if r.Byzantine != nil {
-		head.Row("Byzantine", text.Nodes(r.Byzantine)+", not counted")
+		details.Add("Byzantine", text.Nodes(r.Byzantine)+", not counted")
 	}
 	if r.Subscribers != nil {
-		head.Row("subscribers", text.Nodes(r.Subscribers))
+		details.Add("subscribers", text.Nodes(r.Subscribers))
 	}
 	if r.Compress {
-		head.Row("compression", "on; bytes differ a little, because messages have other times")
+		details.Add("compression", "on; bytes differ a little, because messages have other times")
 	}
 	if r.Entropy != nil {
-		head.Row("", "for "+filler.Describe(*r.Entropy))
+		details.Add("texts", filler.Describe(*r.Entropy))
 	}
-	head.Write(p)
+	details.Write(p)
 }
 
-// addLinkRows adds the latency and the other link settings to the table of settings.
-func (r Compared) addLinkRows(head *text.Table, p text.Page) {
+// addLinkRows adds the latency and the other link settings to the details.
+func (r Compared) addLinkRows(details *text.Details, p text.Page) {
 	latency := r.Latency
 	isLatencyGiven := slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" })
 	if isLatencyGiven {
@@ -242,10 +256,10 @@ func (r Compared) addLinkRows(head *text.Table, p text.Page) {
 	}
 	hasOnlyTable := r.Table != "" && latency == "0s"
 	if !hasOnlyTable {
-		head.Row("latency", latency+" ("+r.From+")")
+		details.Add("latency", latency+" ("+r.From+")")
 	}
 	if r.Table != "" {
-		head.Row("latency table", text.Printable(r.Table))
+		details.Add("latency table", text.Printable(r.Table))
 	}
 
 	nameToTitle := strings.NewReplacer(
@@ -256,7 +270,7 @@ func (r Compared) addLinkRows(head *text.Table, p text.Page) {
 	for _, setting := range r.links {
 		if setting.Name != "latency" {
 			value := p.AsTyped(setting.Name, setting.Value)
-			head.Row(nameToTitle.Replace(setting.Name), text.Printable(value))
+			details.Add(nameToTitle.Replace(setting.Name), text.Printable(value))
 		}
 	}
 }
@@ -282,9 +296,12 @@ func (r Compared) metricRows() [][]string {
 	for _, m := range detectionFirst(r.Metrics) {
 		format := text.FourDigits
 		unit := m.Unit
-		if unit == "s" { // a time may be only microseconds, so each value gets its own unit
+		switch unit {
+		case "s": // a time may be only microseconds, so each value gets its own unit
 			format = func(s float64) string { return text.ShortTime(time.Duration(s * 1e9)) }
 			unit = "time"
+		case "fraction":
+			format = report.Percentage
 		}
 
 		simulated, between := "-", "-"
