@@ -233,8 +233,10 @@ func (s *Scenario) resolveTopology(setup *Setup, values Combination) error {
 		}
 	}
 
-	setup.Topology, err = spec.Resolved()
-	return problem.AsUsage(err)
+	if setup.Topology, err = spec.Resolved(); err != nil {
+		return &problem.Error{Kind: problem.Invalid, Err: err} // callers can still find a topology.ParamError
+	}
+	return nil
 }
 
 // setTopology gives a setup its topology, and reads the topology file if there is one.

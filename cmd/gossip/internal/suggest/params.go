@@ -74,7 +74,8 @@ func membershipsWith(name string) (owners []string) {
 }
 
 // paramNames returns the names of the parameters of all protocols and memberships, and those that real systems use.
-func paramNames() (names []string) {
+func paramNames() (distinct []string) {
+	var names []string
 	for _, info := range catalog.Protocols() {
 		for _, p := range info.AllParams() {
 			names = append(names, p.Name)
@@ -89,6 +90,13 @@ func paramNames() (names []string) {
 		}
 	}
 
+	// Keep one spelling of a name such as retransmit_mult, which is also known as RetransmitMult.
 	slices.Sort(names)
-	return slices.Compact(names)
+	slices.Reverse(names)
+	for _, name := range names {
+		if !slices.Contains(distinct, text.Respell(name, distinct)) {
+			distinct = append(distinct, name)
+		}
+	}
+	return distinct
 }

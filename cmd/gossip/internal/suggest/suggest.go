@@ -86,7 +86,7 @@ func rulesFor(r refusal) []rule {
 	case r.unknownFlag() >= 0:
 		return []rule{
 			addDash, applyTable, redirectOutput, valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag,
-			useSimulator, respellFlag,
+			useSimulator, respellFlag, joinCommand,
 		}
 	}
 	return []rule{
@@ -110,16 +110,16 @@ func (s *search) correct(r refusal, depth int) Suggestion {
 
 	r.takesTopology = s.TakesTopology(r.Cmd)
 	for _, rule := range rulesFor(r) {
-		if found := s.try(rule(r), r.err, depth); len(found.Commands) > 0 {
+		if found := s.try(rule(r), r, depth); len(found.Commands) > 0 {
 			return found
 		}
 	}
 	return Suggestion{}
 }
 
-// try returns the candidates that the program accepts. If there are none, it goes on with the candidates that no
-// longer cause the error before.
-func (s *search) try(candidates []candidate, before error, depth int) (found Suggestion) {
+// try returns the candidates that the program accepts. If there are none, it goes on with the candidates that have
+// another error or another command than before.
+func (s *search) try(candidates []candidate, before refusal, depth int) (found Suggestion) {
 	var improved []candidate
 	var errs []error // errs[i] is the error of improved[i]
 	for _, c := range candidates {
@@ -134,7 +134,7 @@ func (s *search) try(candidates []candidate, before error, depth int) (found Sug
 		case err == nil:
 			found.Commands = append(found.Commands, c.String()+c.redirect)
 			found.Reason = cmp.Or(found.Reason, c.reason)
-		case err.Error() != before.Error():
+		case err.Error() != before.err.Error() || c.Cmd != before.Cmd:
 			improved = append(improved, c)
 			errs = append(errs, err)
 		}
