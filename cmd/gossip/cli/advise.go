@@ -102,10 +102,15 @@ func newAdviseCommand(c *cli) *cobra.Command {
 
 	c.checks[cmd] = func(_ context.Context, args []string) error {
 		given, isForMembership, err := opts.parse(cmd, c, args)
-		if err == nil && isForMembership {
-			_, _, err = tuning.QuestionOf(given)
+		if err != nil || !isForMembership {
+			return err
 		}
-		return err
+
+		q, _, err := tuning.QuestionOf(given)
+		if err != nil {
+			return err
+		}
+		return q.Check()
 	}
 	return cmd
 }

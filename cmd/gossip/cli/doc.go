@@ -11,6 +11,8 @@ package cli
 //   - cli.go holds the global flags, and opens the network.
 //   - page.go prints results, notes and progress.
 //   - exit.go maps errors to exit codes.
+//   - usage_errors.go and main_suggest.go explain and correct a wrong command line.
+//   - aliases.go has the short names of commands and flags.
 //   - annotations.go records what a command declares about its command line.
 //   - completion.go completes words in the shell.
 //   - scenario_args.go reads the settings of a network.

@@ -101,7 +101,7 @@ func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
 			Shorthand: f.Shorthand,
 			Value:     value,
 			Default:   f.DefValue,
-			Doc:       doc,
+			Doc:       fullUsage(doc),
 			Shared:    shared,
 		})
 	})

@@ -53,9 +53,9 @@ func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 	}
 	local := cmd.LocalFlags()
 	for _, group := range groups {
-		writeFlags(out, group.title, local, group.resolve(local, listed))
+		writeFlags(out, group.title, local, group.resolve(local, listed), fullUsage)
 	}
-	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
+	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()), fullUsage)
 }
 
 // resolve returns the names of the group's flags, with "*" or an empty list replaced by flags of the set. listed
@@ -78,13 +78,24 @@ func (g flagGroup) resolve(set *pflag.FlagSet, listed []string) []string {
 	return slices.Replace(names, star, star+1, inSection...)
 }
 
+// shortUsage returns the first line of a flag's usage, which gives the common case. The other lines have the details.
+func shortUsage(usage string) string {
+	first, _, _ := strings.Cut(usage, "\n")
+	return first
+}
+
+// fullUsage returns all lines of a flag's usage as one text.
+func fullUsage(usage string) string { return strings.ReplaceAll(usage, "\n", "; ") }
+
 // writeFlags lists the named flags under a title. It skips names that the set lacks, and writes nothing if no visible
 // flag remains.
-func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
+func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string, usage func(string) string) {
 	shown := &pflag.FlagSet{} // unlike a set from NewFlagSet, it keeps the flags in the order of names
 	for _, name := range names {
 		if f := set.Lookup(name); f != nil {
-			shown.AddFlag(flagAsShown(*f))
+			f = flagAsShown(*f)
+			f.Usage = usage(f.Usage)
+			shown.AddFlag(f)
 		}
 	}
 	if shown.HasAvailableFlags() {

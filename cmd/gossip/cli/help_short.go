@@ -54,7 +54,7 @@ func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
 	fmt.Fprintf(out, "%s\n\nUsage:\n  %s\n\nExamples:\n%s\n", intro, cmd.UseLine(), cmd.Example)
 
 	everyday, others := splitFlags(cmd)
-	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday)
+	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday, shortUsage)
 	more := "global flags"
 	if len(others) > 0 {
 		more = text.Count(len(others), "more flag")

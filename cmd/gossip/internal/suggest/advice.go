@@ -2,6 +2,7 @@ package suggest
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -79,4 +80,20 @@ func useSimulator(r refusal) []candidate {
 		return nil
 	}
 	return []candidate{{Line: r.WithCommand("simulate"), reason: reason}}
+}
+
+// omitFlag removes a flag that the command has no use for, if the error advises that.
+func omitFlag(r refusal) []candidate {
+	hint := problem.HintOf(r.err)
+	isRefused := func(item cmdline.Item) bool { return !item.IsArgument() && r.mentions("support --"+item.Name) }
+	i := slices.IndexFunc(r.Items, isRefused)
+	if i < 0 || !strings.HasPrefix(hint, "remove the setting") {
+		return nil
+	}
+
+	line := r.Line
+	if KindOf(r.Items[i].Value) == Topology { // the flag is a switch
+		line = r.AsSwitch(i)
+	}
+	return []candidate{{Line: line.Remove(i), reason: hint}}
 }

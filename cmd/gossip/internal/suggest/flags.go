@@ -106,11 +106,38 @@ func redirectOutput(r refusal) []candidate {
 		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
 		if format != "" && namesOutput {
 			return []candidate{{
-				Line:     r.Remove(i).WithFlag("output", format),
-				reason:   "-o chooses the format, and the shell writes the file",
-				redirect: " > " + text.ShellWord(item.Value),
+				Line:   r.Remove(i).WithFlag("output", format),
+				reason: "-o chooses the format, and the shell writes the file",
+				suffix: " > " + text.ShellWord(item.Value),
 			}}
 		}
 	}
 	return nil
+}
+
+// commandAsFlag corrects a flag of start-network that is a command of its own, as in --ui or --fault 'crash 3'.
+func commandAsFlag(r refusal) []candidate {
+	i := max(r.Index("fault"), r.Index("ui"))
+	if r.Cmd.Name() != "start-network" || i < 0 {
+		return nil
+	}
+
+	start := r.Line
+	words := []string{r.Items[i].Name}
+	switch corrected, isFault := correctFault(r.Items[i].Value); {
+	case words[0] == "fault" && isFault:
+		words = append(words, corrected)
+	case words[0] == "ui":
+		start = r.AsSwitch(i)
+	default:
+		return nil
+	}
+
+	second := cmdline.Parse(r.Cmd.Root(), words)
+	for _, item := range r.Items {
+		if item.Name == "network" || item.Name == "state-dir" {
+			second = second.Append(item)
+		}
+	}
+	return []candidate{{Line: start.Remove(i), suffix: " && " + second.String()}}
 }

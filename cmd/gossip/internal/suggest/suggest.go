@@ -71,8 +71,8 @@ type refusal struct {
 // A candidate is a command line in which one mistake may be corrected.
 type candidate struct {
 	cmdline.Line
-	reason   string // see Suggestion.Reason
-	redirect string // a redirection of the shell that follows the line; may be empty
+	reason string // see Suggestion.Reason
+	suffix string // a redirection or a second command that follows the line; may be empty
 }
 
 // A rule returns the candidates for one kind of mistake, the most likely first.
@@ -86,13 +86,13 @@ func rulesFor(r refusal) []rule {
 	case r.unknownFlag() >= 0:
 		return []rule{
 			addDash, applyTable, redirectOutput, valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag,
-			useSimulator, respellFlag, joinCommand,
+			commandAsFlag, useSimulator, omitFlag, respellFlag, joinCommand,
 		}
 	}
 	return []rule{
 		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments, respellFault,
 		respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams, addOwnerOfParam,
-		followHint, respellName, useSimulator,
+		followHint, respellName, commandAsFlag, useSimulator, omitFlag,
 	}
 }
 
@@ -132,7 +132,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 
 		switch err := s.Check(c.Words()); {
 		case err == nil:
-			found.Commands = append(found.Commands, c.String()+c.redirect)
+			found.Commands = append(found.Commands, c.String()+c.suffix)
 			found.Reason = cmp.Or(found.Reason, c.reason)
 		case err.Error() != before.err.Error() || c.Cmd != before.Cmd:
 			improved = append(improved, c)
@@ -148,7 +148,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 		found = s.correct(refusal{Line: c.Line, err: errs[i]}, depth-1)
 		found.Reason = cmp.Or(found.Reason, c.reason)
 		for j := range found.Commands {
-			found.Commands[j] += c.redirect
+			found.Commands[j] += c.suffix
 		}
 	}
 	return found

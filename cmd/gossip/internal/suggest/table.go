@@ -48,6 +48,7 @@ func commandRows() []row {
 
 		{typed: "kill|stop-node|stop-network $NODE", meant: "fault 'crash $NODE'", reason: crashOrRemove},
 		{typed: "kill|stop-node|stop-network|rm|remove|delete-node|force-leave $NODE", meant: "remove-node $NODE"},
+		{typed: "rm .", meant: "remove-node"},
 		{typed: "revive|recover|restore|start-node $NODE", meant: "restart-node $NODE"},
 		{typed: "join|new-node|create-node .", meant: "add-node"},
 		{typed: "link|add-peer|add-link|add-edge", meant: "connect"},
@@ -59,6 +60,7 @@ func commandRows() []row {
 		{typed: "fault latency|delay $A .", meant: "* --latency $A"},
 		{typed: "fault lag|slow $TIME .", meant: "* --latency $TIME"},
 		{typed: "fault loss|lose|lossy|packet-loss|packetloss $A .", meant: "* --loss $A"},
+		{typed: "fault slow down", meant: "* slow"},
 		{typed: "fault packet loss $A .", meant: "* --loss $A"},
 		{typed: "fault list|ls|show|status", meant: "faults"},
 		{typed: "fault --list", meant: "faults"},
@@ -188,6 +190,7 @@ func flagRows() []row {
 		{typed: "* --shortest", meant: "* --path"},
 		{typed: "* --paths", meant: "* --all-paths"},
 		{typed: "* --timestamps", meant: "* --time"},
+		{typed: "diagnose --simulate|--draft", meant: "*", reason: "the result ends with a draft of a simulation"},
 		{typed: "simulate --real", meant: "run"},
 
 		{typed: "stop-network|remove-node --force|--yes|-f|-y", meant: "*", reason: "no command asks for confirmation"},

@@ -252,3 +252,18 @@ func (a Advice) hasGoals() bool { return a.Goals != Targets{} }
 func (a Advice) isOnlyIncident() bool { return len(a.Faults) > 0 && !a.hasGoals() }
 
 func (a Advice) missesGoals() bool { return a.Recommended == nil && a.hasGoals() }
+
+// Check returns the error with which Run would refuse the network of a question. It simulates nothing.
+func (q Question) Check() error {
+	q, err := q.complete()
+	if err != nil {
+		return err
+	}
+	n, err := newNetwork(q)
+	if err != nil {
+		return err
+	}
+
+	_, err = n.wholeScenario()
+	return err
+}
