@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/cmd/gossip/internal/suggest"
@@ -25,20 +26,26 @@ const suggestionTimeout = 10 * time.Second
 
 // addSuggestion returns the hint of an error, with corrected command lines if there are any.
 func (c *cli) addSuggestion(ctx context.Context, err error, report errorReport) string {
+	isWrong := report.Code == exitUsage
+	lacksNetwork := report.Code == exitNotRunning && !c.hasOpened.Load()
+	isTaken := report.Code == exitBusy && strings.Contains(report.Hint, "--ports-origin 0")
+	isCorrectable := isWrong || lacksNetwork || isTaken
+	if !isCorrectable || !canRepeat(c.args) {
+		return report.Hint
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, suggestionTimeout)
 	defer cancel()
+	program, release := c.program(ctx)
+	defer release()
 
-	var found suggest.Suggestion
 	switch {
-	case !canRepeat(c.args):
-	case report.Code == exitUsage:
-		found = c.program(ctx).For(c.args, err)
-	case report.Code == exitNotRunning && !c.hasOpened.Load():
-		return c.addRunningNetworks(ctx, report.Hint)
-	case report.Code == exitBusy && strings.Contains(report.Hint, "--ports-origin 0"):
-		found = c.suggestOtherStart(ctx)
+	case lacksNetwork:
+		return c.addRunningNetworks(ctx, program.Parse(c.args), report.Hint)
+	case isTaken:
+		return c.suggestOtherStart(ctx, program.Parse(c.args)).AddTo(report.Hint)
 	}
-	return found.AddTo(report.Hint)
+	return program.For(c.args, err).AddTo(report.Hint)
 }
 
 // canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
@@ -55,9 +62,10 @@ func canRepeat(args []string) bool {
 	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isPipe)
 }
 
-// program describes the commands to package suggest.
-func (c *cli) program(ctx context.Context) suggest.Program {
-	root := newRootCommand(c.silentCopy(), allCommands())
+// program describes the commands to package suggest. Call release when the description is no longer needed.
+func (c *cli) program(ctx context.Context) (_ suggest.Program, release func()) {
+	owner := c.silentCopy()
+	root := newRootCommand(owner, allCommands())
 	root.InitDefaultHelpCmd()
 
 	// Suggestions use the completions of flags. A canceled context keeps those from asking any node.
@@ -67,11 +75,19 @@ func (c *cli) program(ctx context.Context) suggest.Program {
 		cmd.SetContext(canceled)
 	}
 
+	// Cobra keeps every flag that has a completion in a global map, and with it all that the flag refers to.
+	release = func() {
+		clear(owner.checks)
+		for _, cmd := range commandTree(root) {
+			cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Value = nil })
+		}
+	}
+
 	return suggest.Program{
 		Parse:         func(words []string) cmdline.Line { return cmdline.Parse(root, rewriteForParser(root, words)) },
 		Check:         func(words []string) error { return c.silentCopy().checkCommandLine(ctx, words) },
 		TakesTopology: takesTopology,
-	}
+	}, release
 }
 
 // silentCopy returns a cli with the same environment, which has no flags yet, reads nothing and prints nothing.
@@ -104,9 +120,8 @@ func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
 
 // addRunningNetworks puts the command line for each running network before the hint about one that does not run. If
 // the user has named a network, only those with almost that name are meant.
-func (c *cli) addRunningNetworks(ctx context.Context, hint string) string {
+func (c *cli) addRunningNetworks(ctx context.Context, line cmdline.Line, hint string) string {
 	const maxNetworks = 3
-	line := c.program(ctx).Parse(c.args)
 
 	var names, commands []string
 	for _, n := range c.networks(ctx) {
@@ -125,8 +140,7 @@ func (c *cli) addRunningNetworks(ctx context.Context, hint string) string {
 }
 
 // suggestOtherStart repeats a start-network that has failed because its name or its ports are taken.
-func (c *cli) suggestOtherStart(ctx context.Context) (found suggest.Suggestion) {
-	line := c.program(ctx).Parse(c.args)
+func (c *cli) suggestOtherStart(ctx context.Context, line cmdline.Line) (found suggest.Suggestion) {
 	if line.Cmd.Name() != "start-network" {
 		return found
 	}

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -37,7 +38,7 @@ func TestManPages(t *testing.T) {
 	assert.Contains(t, string(page), `\-\-all\-paths`)
 }
 
-// checkWithGroff formats pages with groff, if it is installed, and accepts no warning. A warning names its file.
+// checkWithGroff formats pages with groff, if it is installed, and accepts no warning and no line over 80 columns.
 func checkWithGroff(t *testing.T, paths []string) {
 	groff, err := exec.LookPath("groff")
 	if err != nil {
@@ -46,6 +47,14 @@ func checkWithGroff(t *testing.T, paths []string) {
 	out, err := exec.Command(groff, append([]string{"-man", "-ww", "-z"}, paths...)...).CombinedOutput()
 	require.NoError(t, err)
 	assert.Empty(t, string(out))
+
+	// The options after -P turn off bold and underlined text.
+	pages, err := exec.Command(groff, append([]string{"-man", "-Tutf8", "-P-cbou"}, paths...)...).Output()
+	require.NoError(t, err)
+	require.Contains(t, string(pages), "EXIT STATUS")
+	for line := range strings.SplitSeq(string(pages), "\n") {
+		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, line)
+	}
 }
 
 func TestRoff(t *testing.T) {

@@ -63,7 +63,7 @@ at the origin. If the nodes have names from a graph file, "node_names" has them 
 				return runTrace(cmd.Context(), c, "", duplicates)
 			case args[0] == "":
 				return problem.Usagef("the message ID or text cannot be empty").
-					WithHint("gossip get-messages NODE lists a node's messages")
+					WithHint("this traces the newest message:\ngossip trace")
 			case !utf8.ValidString(args[0]):
 				return problem.Usagef("the message ID or text is not valid UTF-8")
 			}

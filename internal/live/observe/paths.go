@@ -3,6 +3,7 @@ package observe
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -115,7 +116,8 @@ func (p paths) hint(cutOff []int, origin int) string {
 	restarted := healed
 	restarted.dead = nil
 	if helps(restarted) {
-		return text.NodesAre(healed.dead) + " dead; gossip restart-node NODE restarts one"
+		list := strings.ReplaceAll(text.Ranges(healed.dead), " ", "")
+		return text.NodesAre(healed.dead) + " dead; run gossip restart-node " + list
 	}
 	return fmt.Sprintf("the network is split; gossip connect %d %d adds a link", origin, cutOff[0])
 }

@@ -363,7 +363,7 @@ func notFoundError(query string, replied int) error {
 	return &problem.Error{
 		Kind: problem.NoSuchNode, // this kind also stands for a message that does not exist
 		Text: sentence,
-		Hint: "gossip get-messages NODE lists a node's messages",
+		Hint: "give the whole text or the ID of a message; this traces the newest one:\ngossip trace",
 	}
 }
 

@@ -15,12 +15,8 @@ import (
 func TopologyName(arguments string) string {
 	words := strings.Split(arguments, " ")
 	isLongerName := len(words) > 1 && !strings.ContainsAny(words[1], "0123456789") // as in "random regular"
-	switch {
-	case isLongerName:
-	case words[0] == topology.Random:
-		words[0] = "random-regular"
-	case words[0] == topology.PowerLaw:
-		words[0] = "power-law"
+	if kind, _ := topology.Lookup(words[0]); kind.Name == words[0] && !isLongerName {
+		words[0] = topology.UsualName(kind.Name)
 	}
 	return strings.Join(words, " ")
 }

@@ -59,7 +59,7 @@ func placeName(r refusal, line cmdline.Line, name string) []candidate {
 		return []candidate{{Line: line.Insert(0, cmdline.Argument(name)), reason: reason}}
 	case kind == "" || !r.accepts(kind):
 		return nil
-	case line.Has(kind):
+	case line.Has(kind) && line.Items[line.Index(kind)].Value != name:
 		name = line.Items[line.Index(kind)].Value + "," + name
 	}
 	return []candidate{{Line: line.WithFlag(kind, name), reason: reason}}

@@ -43,7 +43,8 @@ func (s Suggestion) AddTo(hint string) string {
 
 	commands := strings.Join(s.Commands, "\n")
 	isRejected := func(name string) bool { return !strings.Contains(commands, name) }
-	advisesOtherwise := strings.Contains(hint, "gossip ") || slices.ContainsFunc(advisedNames(hint), isRejected)
+	hasOwnCommand := strings.Contains(hint, "gossip ") || strings.Contains(hint, "try '")
+	advisesOtherwise := hasOwnCommand || slices.ContainsFunc(advisedNames(hint), isRejected)
 	if s.Reason != "" || advisesOtherwise {
 		hint = s.Reason
 	}
