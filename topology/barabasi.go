@@ -12,7 +12,7 @@ func barabasiAlbertKind() Kind {
 	powerLaw := powerLawKind()
 	return Kind{
 		Name:    BarabasiAlbert,
-		Summary: "a scale-free graph by preferential attachment: hubs as in powerlaw, but hardly any triangles",
+		Summary: "a scale-free graph by preferential attachment: hubs as in power-law, but hardly any triangles",
 		Nodes:   powerLaw.Nodes,
 		Params:  powerLaw.Params,
 		Random:  true,

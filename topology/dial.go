@@ -23,8 +23,8 @@ const Dial = "dial"
 func dialKind() Kind {
 	return Kind{
 		Name:    Dial,
-		Summary: "each node dials some of the reachable nodes at random, as in Bitcoin",
-		Nodes:   "more than twice outbound",
+		Summary: "each node dials (opens links to) random nodes among those that accept links, as in Bitcoin",
+		Nodes:   "at least 2 x outbound + 1",
 		Params: []Param{{
 			Name:       "outbound",
 			Type:       Int,
@@ -39,7 +39,7 @@ func dialKind() Kind {
 			Flag:       "reachable",
 			Type:       Float,
 			Default:    "1",
-			Doc:        "fraction of the nodes that accept links, or above 1 their number",
+			Doc:        "fraction of the nodes that accept links; a value above 1 is a number of nodes",
 			Bounds:     "0 to 1, or a whole number up to n",
 			min:        0,
 			max:        MaxNodes,

@@ -37,7 +37,7 @@ func powerLawKind() Kind {
 		Name: PowerLaw,
 		Summary: "a scale-free graph with clustering (Holme and Kim): a few hubs, and " +
 			"many nodes of low degree",
-		Nodes: "more than the parameter edges",
+		Nodes: "at least edges + 1, so 4 or more by default",
 		Params: []Param{{
 			Name:       "edges",
 			Type:       Int,

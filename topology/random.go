@@ -33,8 +33,8 @@ func randomKind() Kind {
 	return Kind{
 		Name:    Random,
 		Summary: "a random regular graph: every node has the same number of random neighbors",
-		Nodes: "any number if the degree is omitted (with 5, 7, 9 and so on, one node has two neighbors); " +
-			"otherwise more than the degree, and an even number if the degree is odd",
+		Nodes: "any number with the default degree (if n is 5, 7, 9 and so on, one node has only two neighbors). " +
+			"If you give a degree, n must be larger, and n x degree must be even",
 		Params: []Param{{
 			Name:       "degree",
 			Type:       Int,

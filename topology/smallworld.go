@@ -19,7 +19,7 @@ func smallWorldKind() Kind {
 	return Kind{
 		Name:    SmallWorld,
 		Summary: "a small-world graph (Watts and Strogatz): a ring with random shortcuts",
-		Nodes:   "more than k",
+		Nodes:   "at least k + 1, so 5 or more by default",
 		Params: []Param{{
 			Name:       "k",
 			Type:       Int,

@@ -69,13 +69,16 @@ func newAddNodeCommand(c *cli) *cobra.Command {
 		Short: "Add a node to the running network",
 		Long: `
 Add a node to the running network and link it to the nodes listed in --peers, or to randomly chosen nodes.
-The command returns when the links are up. If the protocol guarantees delivery, the new node first fetches the
-messages that were sent before it joined: those without a topic, and those of its topics that its peers
-subscribe to.
+The command returns when the links are up.
 
-The new node gets what was set for all nodes: topics, tags, faults, --values, and a city or a region for its latency.
+If the protocol guarantees delivery, as flood does, the new node first fetches the messages that were sent before it
+joined. It gets a message with a topic only if both it and one of its peers subscribe to that topic.
 
-The new node has dialed its peers. In the topology dial, it chooses among the reachable nodes.
+Topics, tags, faults and --values that were set for all nodes apply to the new node too. If latencies depend on
+cities or regions, the node is placed in one.
+
+The new node opens its links, so its peers count as outbound. In the topology "dial", it chooses them among the
+nodes that accept links.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
@@ -86,12 +89,13 @@ The new node has dialed its peers. In the topology dial, it chooses among the re
 	fs := cmd.Flags()
 	fs.StringVar(&opts.peerList, "peers", "", "comma-separated `IDs` or names of the new node's peers, such as 3,7")
 	fs.Var(flags.Int(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
-		"number of peers to choose at random (default: the network's mean degree, or the outbound of dial)")
+		"number of peers to choose at random (default: as many as the other nodes have on average)\n"+
+			`in the topology "dial" with static peers, the default is the number of links that each node opens`)
 	fs.Lookup("degree").DefValue = "0" // the usage text describes the default
 	fs.Var(&opts.seed, "seed", "seed for the random choice of peers (default: random)")
 	fs.Var(flags.Int(&opts.port, 0, 0, 65535), "port",
-		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence; "+
-			"if that is busy after --ports-origin 0, a free one)")
+		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence)\n"+
+			"if that port is busy and the network was started with --ports-origin 0, a free port is used")
 	nodecmd.AddSubscribeFlag(fs, &opts.Topics)
 	nodecmd.AddTagFlag(fs, &opts.Tags, "tag of the new node, as `NAME=VALUE`; can be repeated")
 

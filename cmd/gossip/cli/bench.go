@@ -38,9 +38,9 @@ With --rate the load is open-loop: the clients together send R messages per seco
 report then also shows the latency from each message's scheduled send time, which includes any delay in
 sending it.
 
-Without --messages the benchmark takes at most ten seconds, unless messages wait for long timers of the
-protocol: the default --timeout does not count that time. Ctrl-C stops it early and prints the results so
-far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
+Without --messages, the benchmark normally takes at most ten seconds. It takes longer if messages wait for a long
+timer of the protocol, because the default --timeout pauses meanwhile. Ctrl-C stops it early and prints the results
+so far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
 (delivered_fraction in JSON).
 
 If the network was started with --compress, the texts are random, and --entropy says how well they compress.

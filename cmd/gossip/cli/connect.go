@@ -12,9 +12,10 @@ import (
 func newConnectCommand(c *cli) *cobra.Command {
 	return edgeCommand(c, true, "connect", "Add a link between two nodes", `
 Add a link between two nodes of the running network, making each a peer of the other. The command returns
-when the link is up. The change is applied to both nodes or to neither; a dead node gets it when it restarts.
-For protocols that distinguish
-outbound from inbound peers, A has dialed B.`)
+when the link is up.
+
+The change is applied to both nodes or to neither; a dead node gets it when it restarts. For protocols that care
+which side opened a link, B is an outbound peer of A.`)
 }
 
 func newDisconnectCommand(c *cli) *cobra.Command {

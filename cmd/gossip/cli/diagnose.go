@@ -19,23 +19,30 @@ import (
 )
 
 const diagnoseHelp = `
-Find the member that makes a pool flap, in the logs of Consul, Serf, Nomad, Loki, Mimir, Alertmanager or another program
-that uses memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input.
+Find out from logs why members of a cluster are repeatedly declared failed (flapping). The command reads the logs of
+Consul, Serf, Nomad, Loki, Mimir, Alertmanager or another program that uses memberlist. Give it the logs of as many
+agents as you can: files, directories, or - for standard input.
 
-The command names each culprit with its kind of trouble, or a partition with its sides. Or it says that the trouble is
-spread evenly, or that nothing is wrong. If it is not sure, it blames nobody, and names the logs to fetch next. It then
-shows who declared whom failed, and a gossip simulate command that replays a draft of the incident.
+The command gives one of these verdicts:
 
-[details]
-An accusation is a probe that failed, or that only TCP answered. Either of its ends may be at fault. A member is a
-culprit if it is at one end far more often than chance explains, or was down for long, and if the culprits together
-explain the incident. One log cannot convict its writer.
+  culprits       it names the members at fault, each with its kind of trouble
+  partition      it names the sides of the partition
+  spread evenly  there is trouble, but no member stands out
+  cannot tell    it blames nobody, and names the logs to fetch next
+  healthy        nothing is wrong
+
+It then shows who declared whom failed, and a gossip simulate command that approximates the incident.
+
+The evidence consists of accusations: probes that failed, or that were answered only over TCP. Either the sender or
+the target of such a probe may be at fault. A member is a culprit if it takes part in far more accusations than
+chance explains, or was down for a long time. The culprits together must also explain the incident. A member is
+never blamed on the evidence of its own log alone.
 
 The logs may be text or JSON, compressed with gzip, rotated, or merged with the prefixes of journald, syslog, kubectl
 logs --prefix, docker compose or grep -H. They need the level INFO, and for Alertmanager DEBUG.
 
-The exit status is 0 for every verdict. With -o json, "verdict" is culprits, partition, spread evenly, cannot tell or
-healthy, and "culprits" lists the members that are surely at fault.
+The exit status is 0 for every verdict. With -o json, "verdict" has its name, and "culprits" lists the members that
+are surely at fault.
 
 `
 

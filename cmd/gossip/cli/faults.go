@@ -26,9 +26,9 @@ func newFaultCommand(c *cli) *cobra.Command {
 		Use:   "fault [FAULT] [--latency DELAY] [--loss FRACTION] [--for TIME]",
 		Short: "Inject a fault into the running network",
 		Long: `
-Inject a fault into the running network: crash, restart or pause nodes, make them lie, or drop or corrupt
-messages, or disrupt links. gossip help faults has the syntax, and gossip heal clears a fault.
-Put a fault in quotes if it has | or an arrow, which the shell would take for itself.
+Inject a fault into the running network. You can crash, restart or pause nodes, disrupt links, or make nodes lie,
+drop messages or corrupt them. gossip help faults has the syntax, and gossip heal clears a fault. Put a fault in
+quotes if it contains | or ->, because the shell interprets these.
 
 Times are measured from now. The command prints each fault as it is injected or cleared, with the nodes it affects and
 the name that gossip heal accepts.
@@ -38,11 +38,15 @@ you run gossip heal. For any other fault, and for one that repeats, the command
 keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
 the faults that it injected. If its output is a closed pipe, it still follows the schedule.
 
-The flags for links, such as --latency and --loss, apply to all links. You can also write them as gossip faults
-prints them, as in gossip fault loss 10%.
-Each covers the value with which the network was started, until gossip heal all clears it, or you clear it by name,
-as in gossip heal latency.
-Without a FAULT, --for clears them. A slow fault multiplies the latency, so it needs one.
+Link settings, such as --latency and --loss, apply to all links. You can also write them without hyphens, as in
+gossip fault loss 10%. Each overrides the value with which the network was started, until you clear it:
+
+  gossip heal latency               clears one setting
+  gossip heal all                   clears all injected settings and faults
+  gossip fault --loss 2% --for 10s  clears the setting after 10 seconds
+
+If you give both a FAULT and link settings, --for clears only the FAULT. The fault "slow" multiplies the latency, so
+it works only if the links have one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault crash 3
@@ -67,7 +71,7 @@ Without a FAULT, --for clears them. A slow fault multiplies the latency, so it n
 
 	opts.links = settings.Bind(cmd.Flags(), settings.Fault)
 	cmd.Flags().DurationVar(&opts.length, "for", 0,
-		"clear FAULT, or else the link settings, after this time, such as 10s")
+		"clear the fault after this time, such as 10s\nwithout a FAULT, clear the link settings instead")
 	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
 	cmd.ValidArgsFunction = c.completeFault(opts.links)

@@ -40,10 +40,11 @@ func newGetMessagesCommand(c *cli) *cobra.Command {
 		Use:   "get-messages NODE [unread | read | all] [-p | -A] [-t]",
 		Short: "Show a node's messages and the paths they took",
 		Long: `
-Show the messages stored at a node, in order of arrival, each with the paths by which it arrived. The second
-argument selects unread, read or all messages (the default). A message counts as unread until it has been
-fetched once, even if head cuts off the output, and is unread again after a restart of the node. With --topic,
-only the messages of that topic are shown and marked as read.
+Show the messages that a node has received, in order of arrival. Each is listed with its paths: the nodes through
+which its copies came. Add the word unread or read to see only those messages; the default is all.
+
+Fetching a message marks it as read, even if a pipe to head cuts off the output. A restart of the node makes its
+messages unread again. With --topic, only the messages of that topic are shown and marked as read.
 
 Repeat -p to choose the paths, and -t to choose the timestamp format:
 
@@ -53,7 +54,7 @@ Repeat -p to choose the paths, and -t to choose the timestamp format:
   -A     all paths (default)
 
 [details]
-The timestamp is the time at which the origin accepted the message, in the local time zone.
+The timestamp is the time at which the first node (the origin) accepted the message, in the local time zone.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip get-messages 10

@@ -40,10 +40,12 @@ func glossary() []definition {
 		{"heartbeat", "in the membership phi, a counter that a node raises in each cycle, and that all nodes gossip"},
 		{"holder", "a node that is known to store a message or a write"},
 		{"hop", "one step of a message from a node to a peer"},
+		{"hub", "a node with far more peers than most"},
 		{"journal", "the file in which a durable node stores its messages and shared state"},
 		{"key", "a name in the shared state; its value is a register, a counter or a set. " +
 			"On the ring, any text whose hash decides which nodes store it"},
 		{"link", "the connection between two peers"},
+		{"member", "a node that another node knows of, whether or not the two are peers"},
 		{"membership", "the protocol by which nodes discover peers and detect failures"},
 		{"mesh", "the peers to which a node of gossipsub sends the messages of a topic without a request"},
 		{"message", "a text, identified by its origin and the time at which it was accepted"},
@@ -73,7 +75,10 @@ func glossary() []definition {
 		{"round", "one step of a synchronous simulation, in which every node has one cycle"},
 		{"rumor mongering", "a node pushes a new message to random peers until it loses interest"},
 		{"run", "one simulation, from start to end"},
+		{"seed", "the number that determines random choices, so that they can be repeated; for seed nodes, " +
+			"see contacts"},
 		{"shard", "a subset of the runs of a sweep; its result file is a part"},
+		{"shared state", "a key-value store of which every node has a copy, and whose writes spread by gossip"},
 		{"slice", "a process that runs the nodes of one host in a cluster"},
 		{"spare", "a backup copy of a new message that a peer keeps in case the origin crashes"},
 		{"stalled", "the state of a node whose process exists but does not reply"},

@@ -20,12 +20,16 @@ func newHealCommand(c *cli) *cobra.Command {
 		Use:   "heal [all | NAME... | FAULT]",
 		Short: "Clear active faults",
 		Long: `
-Clear faults: links are restored, paused nodes resume, and crashed nodes are restarted. gossip heal all undoes
-everything that gossip fault has done. Without an argument, the link settings, such as latency and loss, stay.
-To clear a single fault, give its name or its text, as gossip faults lists them.
+Clear faults: links are restored, paused nodes resume, and crashed nodes are restarted.
 
-When an injected link setting is cleared, the value with which the network was started applies again. That value is
-cleared only by its name.
+  gossip heal all    undoes everything that gossip fault has done
+  gossip heal        does the same, but keeps link settings such as latency
+  gossip heal NAME   clears one fault; gossip faults lists the names
+  gossip heal FAULT  clears one fault, given by its text, such as crash 3
+[details]
+
+When you clear a link setting, the value with which the network was started applies again. To clear that value too,
+name the setting, as in gossip heal latency.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip heal all\n  gossip heal crash 3\n  gossip heal partition slow-2\n  gossip heal latency loss",

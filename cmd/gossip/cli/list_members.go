@@ -30,7 +30,8 @@ func newListMembersCommand(c *cli) *cobra.Command {
 		Use:   "list-members [NODE] [--tag NAME[=VALUE]]...",
 		Short: "List the members that a node knows, and their state",
 		Long: `
-List the members that a node knows. For each member, the table shows its state as seen by that node (alive,
+List the members that a node knows: its peers, and any other nodes that it has heard of. For each member, the table
+shows its state as seen by that node (alive,
 suspect, dead or left), since when it has had that state, whether it is a peer, and how the node learned of
 the state. Without a NODE, the command queries the first node that responds.
 
@@ -47,8 +48,8 @@ heartbeat does not rise, and the node declares the member dead when it exceeds p
 A member that is new or has come back counts as dead until the node has proof that it lives ("unconfirmed").
 
 Tags are set with set-tag or start-network --tag, and spread as shared state. A tag that expires is followed by
-the time that it has left, in parentheses. A member that is dead or has left has no tags. With --tag, the
-command warns if the node may lack tags, as gossip get does for keys.
+the time that it has left, in parentheses. A member that is dead or has left has no tags. With --tag, the command
+warns if the node may lack tags because it has restarted and cannot reach its peers.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",

@@ -57,10 +57,11 @@ func newListNodesCommand(c *cli) *cobra.Command {
 		Use:   "list-nodes",
 		Short: "List the nodes of the network and their status",
 		Long: `
-List the nodes of the network with their address, process ID, state, message count, memory use, uptime and
-peers. gossip ps is an alias. If the protocol computes a mean, each node's estimate replaces the message
-count, and if it trains a model, the node's test error does. If the network spans several machines, each
-node's host is shown too. If the nodes have names from a graph file, these are shown as well.
+List the nodes of the network with their address, process ID, state, message count, memory use, uptime and peers.
+
+If the protocol computes a mean or trains a model, each node's estimate or test error replaces the message count.
+The table also shows the hosts if the network spans several machines, and the names if the nodes come from a graph
+file.
 
 A node is in one of these states:
 
@@ -69,20 +70,29 @@ A node is in one of these states:
   dead         its process has exited
   unreachable  its host does not respond (only on several machines)
 
-A "!" after a peer means that the link to that peer is down. "(full)" after the message count means that the
-node had no room to store a message; see start-network --store-limit. "(state full)" means the same for the
-shared state. "(drop)", "(corrupt)" or "(lie)" after the state marks a Byzantine node; see gossip help faults.
+The table uses these marks:
 
-Below the table, the command lists any members that nodes consider suspect, dead or left, the active faults,
-the messages that nodes rejected for lack of a valid signature, and any requests that nodes refused because
-they could not identify the caller as their owner.
+  9!            the link to peer 9 is down
+  (full)        the node had no room to store a message; see start-network
+                --store-limit
+  (state full)  the node had no room for the shared state
+  (drop), (corrupt), (lie)
+                the node has this Byzantine fault; see gossip help faults
+
+Below the table, the command lists these, if there are any:
+
+  - members that nodes consider suspect, dead or left
+  - active faults
+  - messages that nodes rejected for lack of a valid signature
+  - requests that nodes refused because they could not identify the caller as
+    their owner
 
 --metrics adds the metrics that the protocol and the membership define, such as the size of a mesh and the
 fraction of it that Byzantine nodes hold. They are means over the honest nodes that respond, and the JSON also
 has the values of each node. gossip help simulate-metrics defines them.
 
 ` + exitStatus(exitNotRunning),
-		Example: "  gossip list-nodes\n  gossip list-nodes --metrics\n  gossip ps -N demo -o json",
+		Example: "  gossip list-nodes\n  gossip list-nodes --metrics\n  gossip list-nodes -N demo -o json",
 		Args:    wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			network, err := c.open()

@@ -16,11 +16,12 @@ func newListPeersCommand(c *cli) *cobra.Command {
 		Short: "List the peers of a node",
 		Long: `
 List the peers of a node: the nodes that it knows and sends messages to. A peer is marked (link down) if
-the node has no connection to it, such as after a crash or in a partition. In the topology dial, a peer is
-marked outbound if the node has dialed it, and inbound if it has dialed the node.
+the node has no connection to it, such as after a crash or in a partition.
 
 With --depth K, the command also lists the peers of those peers, and so on, as a tree of K levels. Each node
 is expanded only once; where it appears again, it is marked with an ellipsis (…).
+
+In the topology "dial", a peer is marked outbound if NODE opened the link, and inbound if the peer did.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-peers 4\n  gossip list-peers 4 --depth 3",

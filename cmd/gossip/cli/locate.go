@@ -33,13 +33,16 @@ func newLocateCommand(c *cli) *cobra.Command {
 		Use:   "locate [KEY]... [--owned-by NODE] [--wait]",
 		Short: "Show where each node places a key on the ring",
 		Long: `
-Ask all nodes for the preference list of each KEY, and group the nodes by their answers. Nodes that do not
-answer are named. The command stores and reads no values.
+Show which nodes are responsible for each KEY under consistent hashing, as in Dynamo. The command asks all nodes,
+groups them by their answers, and names those that do not answer. It stores and reads no values. The network must
+have been started with --membership phi.
 
-The nodes form a ring of consistent hashing, as in Dynamo: each owns some tokens, and gossips them. A key belongs
-to the node with the next token clockwise from its hash, and its preference list is the next --replicas different
-nodes. A node that is down keeps its tokens and stays in the list; the next live node after the list stands in
-for it. Only add-node and remove-node move keys, and nodes disagree until the change has reached them all.
+Each node owns some tokens, which are positions on a ring of hash values, and gossips them. A key belongs to the
+node with the next token clockwise from the key's hash. That node and the next different ones, --replicas in all,
+are the key's preference list.
+
+A node that is down keeps its tokens and stays in the list; the next live node after the list stands in for it. Only
+add-node and remove-node move keys, and nodes disagree until the change has reached them all.
 
 Without a KEY, the command compares the whole ring. For each node it shows the fraction of all keys that it owns,
 the fraction that it stores as any of the replicas, and a key that it owns. --owned-by finds such a key and

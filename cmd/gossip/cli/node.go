@@ -27,9 +27,9 @@ defaults to 1, and is used only by protocols with the parameter peers=weighted.
 With a --membership protocol, one running --peer is enough as a seed node to join the network. Nodes that
 share a --key-file also use UDP.
 
-Give all nodes of a network the same --run token, and other networks another. Nodes link only if their
-tokens are equal. Without tokens, a membership merges separate groups, with their messages and shared state,
-as soon as one node reuses an address of the other group.
+Give each network its own --run token, and pass it to all of its nodes. Nodes link only if their tokens are equal.
+Without tokens, two networks that use a membership can merge by accident, with their messages and shared state: it
+is enough that a node of one reuses an address of the other.
 
 Each node needs its own ID. If two live nodes have the same one, the one that started later exits with an
 error that names both addresses. A node that has ended may restart on another address.
@@ -37,10 +37,16 @@ error that names both addresses. A node that has ended may restart on another ad
 With --signed, the node signs its messages and rejects all copies without a valid signature. All nodes of the
 network need the flag; gossip create-keys makes their keys.
 
-By default the node accepts connections only from the user who runs it and from root. On a non-loopback
-address, it accepts callers that authenticate with the key in --key-file, over TLS, and does not use UDP. So it does
-where the system cannot identify callers, as on macOS; without --key-file, it creates a key in the state directory.
-With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
+Who may connect to the node depends on where it runs:
+
+  - On a loopback address, it accepts only the user who runs it, and root.
+  - On any other address, callers must authenticate over TLS with the key in
+    --key-file, and the node does not use UDP.
+  - If the system cannot identify callers, as on macOS, the second rule also
+    applies on a loopback address. Without --key-file, the node then creates a
+    key in the state directory.
+
+With --open, the node accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
 
 ` + exitStatusWith(map[int]string{exitBusy: "busy: the port or the node ID is in use"}, exitBusy),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --run lab1 --peer 2=127.0.0.1:9002

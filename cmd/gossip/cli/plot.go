@@ -36,16 +36,16 @@ func newPlotCommand(c *cli) *cobra.Command {
 		Use:   "plot [FILE]",
 		Short: "Plot the network, or how a message spread",
 		Long: `
-Plot the current topology of the network: the nodes and the links between them. Hubs are drawn larger. A node
-that has crashed or does not respond is drawn hollow, and its links are faint and dashed. An export has only
-the live nodes. Names from a graph file are written beside the nodes where they fit, and are the labels of
-exported nodes.
+Plot the current topology of the network: the nodes and the links between them. The plot is written to FILE, by
+default <network>.svg in the current directory.
+
+Nodes with many peers are drawn larger. A node that has crashed or does not respond is drawn hollow, and its links
+are faint and dashed. Names from a graph file are written beside the nodes where they fit.
 
 With --message, the plot shows how one message spread. A node's color shows the number of hops that the
 message took to reach it, and nodes that do not have the message are hollow.
 
-The plot is written to FILE, by default <network>.svg in the current directory. The file extension selects
-the format:
+The extension of FILE selects an image, or an export of the graph:
 
   .svg .png .pdf              image
   .csv .tsv .txt              edge list
@@ -53,12 +53,12 @@ the format:
   .json                       node-link JSON of NetworkX and D3
 
 [details]
-"start-network file" can read every edge list and graph data file again. Add .gz to the extension to compress
-such a file.
+An export has only the live nodes, labeled with their names if they have any. Add .gz to the extension to compress
+it. gossip start-network file FILE starts a network from any export.
 
-An existing image is replaced, and so is an unedited export, which gossip recognizes by an extended
-attribute. Any other file is kept as FILE~, or as FILE.~2~ and so on if that name is taken.
-The flags --plot and --trace of other commands do the same.
+If FILE exists, it is kept as FILE~, or as FILE.~2~ and so on if that name is taken. Only images and unedited
+exports are replaced without a backup; gossip recognizes its exports by an extended file attribute. The flags --plot
+and --trace of other commands follow the same rule.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip plot

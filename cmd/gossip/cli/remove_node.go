@@ -63,14 +63,14 @@ Stop nodes and remove them from the peer lists of the other nodes. Removing the 
 
 Each NODE may also be a list or a range, such as 3,5 or 9..12. If one of the nodes does not exist, none is removed.
 
-Before it exits, a node hands its messages and shared state over to its peers, for as long as that makes
-progress. The command warns if no peer takes them, or if the removal splits the network.
+Before it exits, a node hands its messages and shared state over to its peers, and gives up if the transfer stalls.
+The command warns if no peer takes them, or if the removal splits the network.
 
 With --rewire, the nodes that lost a peer are linked to each other where possible, so that the network stays
 connected.
 
-If the nodes have tokens on a ring, the node's keys move to other nodes, also if it has crashed; see gossip help
-locate. If a node has missed the removal and still lists these tokens, run the command again.
+In a network with a hash ring (see gossip help locate), the keys of the removed node move to other nodes, even if it
+had crashed. If another node has missed the removal and still has the node on its ring, run the command again.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 3 5 9..12\n  gossip remove-node 9 --rewire",

@@ -22,11 +22,11 @@ topologies lists them.
 No node is restarted and no message is lost. Either all nodes switch to their new peers, or all keep their
 old ones. A dead node gets its new peers when it restarts.
 
-Nodes keep the names that they have from a graph file. If the new graph is a file with names, a node takes the
-place that has its name, and the other nodes get the remaining places and names in the order of their IDs.
+Nodes keep the names that they have from a graph file. If the new graph is a file with names, each node takes the
+position of the same name in it. The other nodes get the remaining positions and names, in the order of their IDs.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
+		Example: "  gossip restructure-network circular\n  gossip restructure-network random-regular 4 --seed 7",
 		Args:    wantsTopology("a topology: " + text.Or(kindNames())),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			spec, err := given.spec(args)

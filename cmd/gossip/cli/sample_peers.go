@@ -42,7 +42,8 @@ With --membership sampling, a member's age grows with each exchange. With other 
 the number of periods since the node learned of the member.
 
 With --tag, the node chooses among the live members that have all the given tags, itself included, and shows
-their tags. This is load balancing: uniform keeps a separate round for each set of tags. The node chooses only
+their tags. You can use this for load balancing: for each set of tags, --by uniform returns every matching member
+once before it repeats one. The node chooses only
 among the members that it knows (see list-members), and warns if it may lack tags.
 
 ` + exitStatusWith(map[int]string{exitGoal: "no live member has the tags of --tag"},

@@ -19,32 +19,41 @@ import (
 )
 
 const sendMessageHelp = `
-Send a message to a node, which spreads it through the network. The command returns as soon as another node
-also holds the message, and warns if no peer confirms it.
+Send a message to a node, which spreads it through the network. NODE is the ID of a node, such as 1. The command
+returns as soon as a second node holds the message, and warns if no peer confirms that. Add --wait to wait until all
+live nodes have it.
 
-With --wait, the command returns when all live nodes (or the --coverage fraction of them) have the message,
-and reports how long that took. If --timeout expires first, the exit code is 3, not 4. The default
-timeout does not count the time in which messages wait for long timers of the protocol. If the protocol
-repairs losses less often than every 5s, the default is longer by that interval.
+TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen.
 
-If too few nodes have a path from NODE, --wait says so and exits with 3 at once. If a fault is the cause, and
-it has an end time or you give --timeout, the command warns and waits for the fault to end.
+With --wait, the command reports how long the message took to reach all live nodes, or the fraction of them that
+--coverage gives. If --timeout expires first, the exit code is 3. Some cases change how long it waits:
 
-TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen. With protocol flood and
---relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
+  - If too few nodes are connected to NODE, it exits with 3 at once.
+  - If a fault has cut them off, it warns and waits for the fault to end,
+    provided that the fault has an end time or that you give --timeout.
+  - The default timeout pauses while messages wait for a long timer of the
+    protocol. If the protocol repairs losses less often than every 5s, the
+    default is also longer by that interval.
 
-If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. A line that
-cannot be sent is reported with its line number; the other lines are still sent, and the exit code is 1.
-With --wait, a node counts as reached once it has all the messages. The input may pause for any time, and
-restart-node neither loses nor repeats a line. If the node is dead or removed, the next line ends the command.
+With --relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
+This applies to flood, the default protocol.
+
+If TEXT is -, each line of standard input is sent as a message:
+
+  - Blank lines are skipped, and the input may pause for any time.
+  - A line that cannot be sent is reported with its line number. The other
+    lines are still sent, and the exit code is 1.
+  - With --wait, a node counts as reached once it has all the messages.
+  - If you restart NODE with restart-node, no line is lost or repeated. If
+    NODE is dead or removed, the command ends at the next line.
 
 With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts
 only them; see gossip help subscribe. NODE keeps the message even if it does not subscribe. If no live node
 subscribes, the command warns; with --wait it sends nothing, and the exit code is 3.
 
-With --urgent, the message overtakes the ordinary ones that wait for a limited upload or a slow peer, at every
-hop, and does not wait for the parameter linger. A packet that has begun is finished first. Ordinary messages
-keep a tenth of each link, however many urgent ones there are.
+With --urgent, the message overtakes ordinary messages at every hop where they queue behind an upload limit or a
+slow peer. It also skips the batching delay (the protocol parameter linger). It does not interrupt a packet that is
+being sent, and ordinary messages always keep a tenth of each link's capacity.
 
 `
 

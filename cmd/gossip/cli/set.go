@@ -24,8 +24,10 @@ func newSetCommand(c *cli) *cobra.Command {
 		Use:   "set KEY VALUE | set -",
 		Short: "Set a key of the shared state to a value",
 		Long: `
-Set a key of the shared state to a value of up to 64 KiB. The write spreads to all nodes by gossip. The key
-is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
+Set a key of the shared state to a value of up to 64 KiB. The shared state is a key-value store of which every node
+has a copy, and writes spread by gossip.
+
+The key is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
 instead be a counter (see gossip add) or a set (see gossip add-element).
 
 With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a
@@ -48,10 +50,12 @@ func newDeleteCommand(c *cli) *cobra.Command {
 		Use:   "delete KEY",
 		Short: "Delete a key of the shared state",
 		Long: `
-Delete a key of the shared state, whether it is a register, a counter or a set. The writes to the key that
-this node has seen are deleted permanently. An earlier write that has not reached this node yet is also
-deleted, provided that it arrives before the tombstone expires (see start-network --grace). Of a counter, only
-the additions after the deletion remain.`,
+Delete a key of the shared state, whether it is a register, a counter or a set. To remove a node, use gossip
+remove-node.
+
+The writes to the key that the contacted node has seen are deleted permanently. An earlier write that reaches the
+node later is deleted too, as long as the node keeps the record of the deletion (the tombstone; see start-network
+--grace). A counter keeps only what is added after the deletion.`,
 		Example: "  gossip delete color",
 		Args:    wants("a key"),
 	})
@@ -63,7 +67,7 @@ func newAddCommand(c *cli) *cobra.Command {
 		Short: "Add to a counter in the shared state",
 		Long: `
 Add an integer, which may be negative, to a counter in the shared state. Concurrent additions at different
-nodes are all counted.`,
+nodes are all counted. To add a node, use gossip add-node.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
 		Args:    wants("a key", "an amount"),
 	})

@@ -28,13 +28,15 @@ func newSetTagCommand(c *cli) *cobra.Command {
 		Use:   "set-tag NODES NAME=VALUE... [--ttl DURATION]",
 		Short: "Set or renew tags of nodes",
 		Long: `
-Set tags of nodes, as with Serf's tags. Each replaces a tag of the same name. Tags spread as shared state, and
-list-members and sample-peers select members by them. A node has up to 64 tags of up to 256 bytes.
+Set tags of nodes. A tag is a label such as role=cache, as in Serf, and replaces any tag of the same name. Tags
+spread to all nodes by gossip, and list-members and sample-peers can select members by them. A node has up to 64
+tags of up to 256 bytes.
 
-With --ttl, the tags expire unless the command is repeated in time, which makes them a health check. They
-expire in the view of every node, also if their owner is paused, cut off or dead, and a later renewal brings
-them back. They are not recorded, but are as safe as any write to the shared state. The command sets them at
-the nodes that respond, and fails if one of the nodes does not.`,
+With --ttl, the tags expire unless you repeat the command in time, which makes them a health check. Every node sees
+them expire, even if their owner is paused, cut off or dead. A later renewal brings them back.
+
+Tags with --ttl are kept only in the shared state, where they are as safe as any other write. The command sets them
+at the nodes that respond, and fails if one of the nodes does not.`,
 		Example: `  gossip set-tag 1..4 service=web port=8080
   gossip set-tag 3 healthy=yes --ttl 10s`,
 	}
@@ -76,12 +78,8 @@ no such tag.`,
 func addTagAction(c *cli, cmd *cobra.Command, noun string, completeRest completer,
 	parse func([]string) (tag.Change, error)) {
 	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
-	cmd.Long += `
-
-NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
-'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network; '10% hubs' and '5 hubs'
-are the nodes with the most peers, and all includes nodes that are added later.
-A change without a TTL is recorded, so it survives restarts, and a dead or
+	cmd.Long += nodeSelectionHelp + `
+A change without a time limit is recorded, so it survives restarts, and a dead or
 paused node gets it when it comes back.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)

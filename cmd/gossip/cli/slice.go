@@ -43,8 +43,8 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
 ` + exitStatus(exitBusy),
 		Example: `  gossip slice
   gossip slice -N demo --listen 10.0.0.2:7400 --key-file demo.key
-  gossip start-network random 3 -n 600 --slices hosta:7400,hostb:7400
-  gossip start-network random 3 -n 3000 --on nomad --hosts 5`,
+  gossip start-network random-regular 3 -n 600 --slices hosta:7400,hostb:7400
+  gossip start-network random-regular 3 -n 3000 --on nomad --hosts 5`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error { return runSlice(cmd.Context(), c, addr, keyFile) },
 	}

@@ -48,7 +48,7 @@ func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Ne
 
 // incompleteHelp is a paragraph of the help of the commands that call openNodeForState.
 const incompleteHelp = `A restarted node that cannot reach its peers may lack keys. The command then warns, and
-its JSON has "incomplete":true. Unless you name a node, it prefers one that has the shared state.`
+its JSON has "incomplete":true. Without --node, it avoids such a node if it can.`
 
 // openNodeForState is like openNodeOrFirst, but prefers a node that has fetched the shared state.
 func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {

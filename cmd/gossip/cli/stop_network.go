@@ -36,8 +36,8 @@ func newStopNetworkCommand(c *cli) *cobra.Command {
 Stop every node of the network and release its ports. The logs remain available until the network is started
 again.
 
-The messages are lost unless the network is durable. For a durable network, start-network --resume restores
-them.
+The messages are lost, unless the network was started with --durable. In that case, gossip start-network --resume
+restores them.
 
 With --all, the command stops every network, and succeeds even if none is running.
 

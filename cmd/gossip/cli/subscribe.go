@@ -14,11 +14,18 @@ import (
 	"gossip/internal/model/flags"
 )
 
-const subscriberNodesHelp = `
+// nodeSelectionHelp explains the argument NODES of the commands that change subscriptions and tags.
+const nodeSelectionHelp = `
 
-NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage such as 30%, or a count such as
-'5 nodes'. A percentage or a count is drawn by the seed from all nodes of the network; '10% hubs' and '5 hubs'
-are the nodes with the most peers, and all includes nodes that are added later.
+NODES is one of these:
+
+  3,7,10..20            a list of IDs, ranges and names
+  all                   all nodes, including those that are added later
+  30%, '5 nodes'        a random choice among all nodes; --seed repeats it
+  '10% hubs', '5 hubs'  the nodes with the most peers
+`
+
+const subscriberNodesHelp = nodeSelectionHelp + `
 The change is applied to all of the nodes or to none. It is recorded, so it
 survives restarts, and a dead or paused node gets it when it comes back.
 
@@ -30,7 +37,8 @@ Subscribe nodes to topics. A node stores and forwards a message with a topic (se
 it subscribes to that topic, so the subscribers must be connected to each other. With a protocol that
 guarantees delivery, a new subscriber also fetches the older messages from its peers that subscribe.
 
-A topic has up to 128 ASCII letters, digits and the characters /._-, and a node up to 1,024 topics.`)
+The name of a topic has up to 128 ASCII letters, digits and the characters /._-. A node can subscribe to up to 1,024
+topics.`)
 }
 
 func newUnsubscribeCommand(c *cli) *cobra.Command {

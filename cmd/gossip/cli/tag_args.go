@@ -16,7 +16,7 @@ import (
 // addTagFilterFlag declares --tag for a command that selects members.
 func (c *cli) addTagFilterFlag(cmd *cobra.Command, filter *tag.Filter) {
 	const usage = "only members with this `tag`: NAME=VALUE, or NAME for any value; repeat it to require " +
-		"several tags (of one name, the last value counts)"
+		"several tags\nif a NAME is repeated, its last value counts"
 	cmd.Flags().Func("tag", usage, func(condition string) (err error) {
 		*filter, err = filter.With(condition)
 		return err

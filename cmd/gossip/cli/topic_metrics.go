@@ -12,6 +12,29 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
+// metricsIntroduction is a format whose argument lists the metrics that pool the deliveries of all messages.
+const metricsIntroduction = `
+These are the metrics that gossip simulate reports. Choose them with --metrics, as in --metrics coverage,t_last.
+Each definition ends with the unit in brackets, and with the values of --per that the metric supports besides run.
+
+Times are in seconds, or in rounds with --synchronous. Tables show short times in ms or µs, and fractions in percent;
+JSON and CSV do not. Live nodes are those that are alive at the end of the run, and honest nodes are those without
+the fault drop, corrupt or lie.
+
+A metric has no value in a run in which its event does not occur, such as t_100 if a node is never reached. If a run
+has several messages, a metric of messages is the mean over those that have a value. The exceptions are %s, which
+take all deliveries together.
+
+If a metric supports --per node, each node has its own value, and the plain name gives the mean over the live nodes.
+Add _min, _max, _sd or a percentile for another statistic, as in estimate_min, sent_bytes_max or t_95.
+
+With --per time, each row has the value that the run would report if it ended at that time. Packets and bytes are
+then given as rates.
+
+For failure detection, see detect_first, detect_dead, detect_last, false_positives and false_alarm_rate under "Runs
+with a membership other than static". With -o json, this help also gives the source of each definition.
+`
+
 func newMetricsTopic(c *cli) *cobra.Command {
 	metrics := measure.Metrics()
 	var pooled []string
@@ -21,19 +44,7 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		}
 	}
 
-	introduction := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds " +
-		"with --synchronous. Tables show short times in ms or µs, and fractions in percent; JSON and CSV do not. " +
-		"Live nodes are those that are alive at the end of the run. With several messages, a " +
-		"per-message metric is the mean over the messages that have a value, but " + text.And(pooled) + " take all " +
-		"deliveries together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
-		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
-		"After its unit, each metric lists the rows that it can have besides --per run. With --per time, a metric " +
-		"has the value that a run would report if it ended then, and packets and bytes are rates.\n\n" +
-		"A metric with rows per node is a value of nodes. Its name gives the mean over the live nodes. Add _min, " +
-		"_max, _sd or a percentile for another statistic, as in estimate_min, sent_bytes_max or t_95.\n\n" +
-		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
-		"false_alarm_rate under \"Runs with a membership other than static\".\n"
-
+	introduction := fmt.Sprintf(metricsIntroduction, text.And(pooled))
 	parts := []string{introduction}
 	for _, observer := range catalog.Observers() {
 		parts = append(parts, observerHelp(observer))

@@ -43,19 +43,21 @@ has all IDs from that of the first to that of the second.
   gossip fault 'cut "New York" -> all'
   gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
 
-The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. A name comes first: if a
-node is called 5 hubs, that fault means the node, and so does --from hubs if a node is called hubs.
+The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. Names take precedence over these
+words: if a node is called "5 hubs", that fault crashes this node. Likewise, --from hubs means the node called
+"hubs", if there is one.
 
 If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running
 network.`, nil)
 }
 
 const graphFileHelp = `
-The format of a file is detected from its content and its extension. Self-loops are dropped, repeated edges are
-merged, and a note says so. An edge links both directions, each of which can have its own latency. If a file is
-ambiguous, the error names the flag that decides it: --graph-format, --graph-header, --node-columns or --edge-column.
-A file whose reading is implausible, such as YAML or a list whose first line has wrong counts, is refused unless
---graph-format gives its format.
+The format of a graph file is detected from its content and its extension. If the file is ambiguous, the error names
+the flag to add: --graph-format, --graph-header, --node-columns or --edge-column. A file that does not look like a
+graph, such as YAML or a list whose first line has wrong counts, is refused unless you give --graph-format.
+
+An edge links its nodes in both directions, each of which can have its own latency. Self-loops are dropped and
+repeated edges are merged, with a note.
 `
 
 func newTopologiesTopic(c *cli) *cobra.Command {
@@ -96,14 +98,36 @@ func newProtocolsTopic(c *cli) *cobra.Command {
 
 func newNetworkModelTopic(c *cli) *cobra.Command {
 	return newTopic(c, "network-model", "Upload limits, measured latencies and processing delays", `
-A packet waits for the upload of its sender, then takes its latency, and then the processing delay of its
-receiver. gossip simulate, run, compare and start-network take the same flags for these.
+Three delays add up on each hop: a packet queues for the upload bandwidth of its sender, travels for the latency of
+the link, and waits for the processing delay of its receiver. gossip simulate, run, compare and start-network take
+the same flags for these.
 
---upload RATE limits each node. Links with waiting packets share the rate evenly. Rates are per second, in
+UPLOAD
+
+--upload RATE limits how fast each node sends. Links with waiting packets share the rate evenly. Rates are per
+second, in
 bytes (10MB, 1MiB) or bits (50Mbit). Classes of nodes have their own rates, as in 20%=1Gbit,80%=50Mbit,
 1..4=1Gbit,rest=50Mbit or '5% hubs=1Gbit,rest=50Mbit'. Nodes in no class are unlimited.
 
---latency-matrix FILE has one-way times, and --rtt-matrix FILE round-trip times, which are halved. Commas,
+LATENCY
+
+--latency takes a constant such as 10ms, a distribution such as 5ms..20ms, or one of these words:
+
+  world  Places the nodes in 36 cities, with any topology: 50% in Europe, 33% in
+         North America, 14% in Asia, and the rest in Sydney and São Paulo. The
+         seed of each run decides the cities. A packet takes 4 ms plus 8.15 ms
+         per 1,000 km; the median difference from measured times between data
+         centers is 13%.
+  edges  Uses the number that the graph file gives each edge, with the same
+         units as in a matrix (see below).
+  geo    Uses the great-circle distance at 200 km per ms. The graph file must
+         give the nodes a latitude and a longitude.
+
+--latency-jitter adds a random delay to these latencies, and to those of a matrix.
+
+MEASURED LATENCIES
+
+--latency-matrix FILE reads one-way times. --rtt-matrix FILE reads round-trip times, and halves them. Commas,
 semicolons, tabs or spaces separate the cells. The labels are optional:
 
   ,fra,iad,nrt
@@ -117,51 +141,73 @@ are averaged. --node-columns and --edge-column choose the columns of a list, unl
 Numbers are milliseconds, unless they have a unit (0.09s), the header names one, as in "rtt (s)", or
 --latency-unit is given.
 
-Rows with names are the nodes of the same names in a graph file, or else regions. Regions are equal in size
-unless --zone-sizes 150,100,50 is given. Rows without names are the nodes in order, or the zones if there are
-as many of these.
+A row of the matrix stands for a node or for a group of nodes:
 
-An empty cell, -, NA, 0 or -1 is a gap. A gap takes the time of the opposite direction; else --latency-between
-for regions and --latency for nodes, if given; else the shortest route through other rows. --latency applies
-within a region whose diagonal cell is a gap.
+  - Labeled rows are nodes if a graph file has nodes with those names.
+    Otherwise they are regions, which have equal numbers of nodes unless you
+    give their sizes, as in --zone-sizes 150,100,50.
+  - Unlabeled rows are the nodes in order, or the zones of the topology if
+    there is one row for each zone.
 
---latency world places the nodes in 36 cities, with any topology: 50% in Europe, 33% in North America, 14% in
-Asia, and the rest in Sydney and São Paulo. Each run draws the cities by its seed. A packet takes 4 ms plus
-8.15 ms per 1,000 km, which differs from measured times between data centers by 13% in the median.
+An empty cell, -, NA, 0 or -1 is a gap. It is filled with the first of these that exists:
 
---latency edges takes the number of each edge in the graph file, with units as above. --latency geo takes the
-great-circle distance between nodes with a latitude and a longitude, at 200 km per ms. --latency-jitter adds
-a random delay to these and to the times of a matrix.
+  1. the time in the opposite direction
+  2. your --latency-between if the rows are regions, or else your --latency
+  3. the shortest route through other rows
+
+If the diagonal cell of a region is a gap, --latency applies within that region.
+
+PROCESSING DELAY
 
 --processing-delay is the time from the arrival of a message until the node delivers and forwards it.`, nil)
 }
 
 func newScenariosTopic(c *cli) *cobra.Command {
 	return newTopic(c, "scenarios", "Parameter sweeps and scenario files", `
-A sweep simulates every combination of several values. Where gossip simulate takes a number that describes the
-network, the messages, the protocol or a fault, it also takes a list such as 1e3,1e4,1e5, a range such as
-1..5, or a range with a step such as 0..50%:10%. The unit of the last value applies to all if the list is valid
-and ascending only then, as in 10,20,50ms or 0,1,5%. Otherwise a plain number is a fraction or bytes, and a warning
-shows the other spelling if that is plausible too, as for 1,10,100KB. A comma never separates thousands. A latency
-such as 5ms..20ms is one uniform distribution, and a sweep only with a step.
+A sweep simulates every combination of several values. Each combination is called a point, and is one row of the
+result table; --plot draws the results. You can sweep any number that describes the network, the messages, the
+protocol or a fault, and some names:
 
---protocol, --membership and TOPOLOGY take lists of names. In a list, each topology
-can have its parameter, as in 'random 4,tree 3,full'. Each combination is a point of the sweep and a row of the result
-table; --plot draws the results. A number in a fault is named after the fault: --fault 'crash 0..50%:10% at 1s,2s'
-sweeps over crash_fraction and crash_start.
+  -n 100,1000,1e4                 a list; a comma never separates thousands
+  --param k=1..5                  a range
+  --loss 0..50%:10%               a range with a step
+  --protocol flood,rumor          a list of protocols; likewise --membership
+  'random-regular 4,tree 3,full'  a list of topologies, with their parameters
 
-A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE
-runs it with real processes. start-network, compare and judge take --scenario too, with one value for each key; a note
-names the keys that they do not use. The keys are "topology" and the names of the flags; flags on the command line
-override them. The table "params" holds the protocol parameters and must come last:
+A range of latencies is a sweep only with a step, as in 10ms..50ms:10ms. Without a step, 5ms..20ms is one uniform
+distribution.
 
-  topology = "random 6"
+The column of a number in a fault is named after the fault. For example, --fault 'crash 0..50%:10% at 1s,2s' gives
+the columns crash_fraction and crash_start.
+
+UNITS IN LISTS
+
+A number without a unit normally counts as a fraction, or as bytes. It takes the unit of the last value if the list
+is valid and ascending only with that unit:
+
+  10,20,50ms  means 10ms,20ms,50ms
+  0,1,5%      means 0%,1%,5%
+  1,10,100KB  means 1 byte, 10 bytes and 100KB, because that ascends too;
+              a warning suggests 1KB,10KB,100KB
+
+SCENARIO FILES
+
+A scenario is a sweep stored in a TOML file. gossip simulate --scenario FILE simulates it, and gossip run FILE runs
+it with real processes.
+
+The keys are "topology" and the names of the flags; flags on the command line override them. The table "params"
+holds the protocol parameters and must come last:
+
+  topology = "random-regular 6"
   num-nodes = [100, 1000]
   protocol = "rumor"
   fault = ["crash 30% at 100ms"]
   until = "10s"
   [params]
   k = "1..5"
+
+start-network, compare and judge take --scenario too, if each key has only one value. A note names the keys that
+they do not use.
 
 The path of an input file, as in topology = "file my net.txt" or in "values", is relative to the scenario file. If
 no file is there, it is relative to the working directory. The output files of "plot" and "trace" are always

@@ -18,14 +18,14 @@ import (
 )
 
 const uiHelp = `
-Open the web UI in a browser. It shows the running network, or else a first screen that leads to lessons,
-experiments with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
+Open the web UI in a browser. If a network is running, the UI shows it. Otherwise it offers lessons, experiments
+with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
 in a graph file, and compare two protocols side by side. The command serves the UI
 until you press Ctrl-C, and then exits with code 0.
 
---lesson opens the lessons. With a FILE, it checks and opens your own lesson, and reads the file again whenever you
-reload the page. The settings of a step are the URL of a run in the web UI, or its query.
-doc/guides/lessons.md describes the format. This is a complete lesson:
+--lesson opens the built-in lessons. --lesson FILE checks and opens your own lesson, and reads the file again
+whenever you reload the page. To get the "settings" of a step, set up a run in the web UI and copy its URL, or the
+part after the question mark. doc/guides/lessons.md describes the format. This is a complete lesson:
 
   title = "A ring"
 
@@ -40,7 +40,9 @@ doc/guides/lessons.md describes the format. This is a complete lesson:
   right = 1
 
 Only you can use the web UI: its URL contains an access token, and on Linux, connections from other users
-of the machine are refused. /metrics needs no token. To use it on a remote HOST, run this where your browser is:
+of the machine are refused. The page /metrics needs no token.
+
+To use the web UI of a remote HOST, run this on the machine with your browser:
 
   ssh -t -L 8080:127.0.0.1:8080 HOST gossip ui --listen 127.0.0.1:8080
 
@@ -59,7 +61,7 @@ func newUICommand(c *cli) *cobra.Command {
   gossip ui --lesson 8
   gossip ui --lesson ring.toml
   gossip ui --preset ethereum
-  gossip simulate random 3 -n 100 --protocol rumor --ui
+  gossip simulate random-regular 3 -n 100 --protocol rumor --ui
   gossip replay run.jsonl`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			// Without an equals sign, --lesson 2 is parsed as a bare --lesson, which means lesson 1, followed by the
@@ -101,6 +103,8 @@ func newUICommand(c *cli) *cobra.Command {
 
 	webUI.addTo(fs)
 	webUI.openNodes.AddTo(fs)
+	fs.Lookup("open").Usage = "turn off access control for nodes that the UI starts (this flag does not open " +
+		"the browser)\n" + fs.Lookup("open").Usage
 	return cmd
 }
 

@@ -43,10 +43,9 @@ func newWatchCommand(c *cli) *cobra.Command {
 		Use:   "watch [--messages] [--links] [--members] [--state] [--tags] [flags]",
 		Short: "Stream events from the running network",
 		Long: `
-Print events from the running network as they happen, one per line: message deliveries, links going up or
-down, membership changes, changes to the shared state and to tags, new estimates of a mean, new test errors of
-a model, and nodes that join, exit or come back. Use the flags to select event types. Without them, all types
-except views are shown.
+Print events from the running network as they happen, one per line. Events include message deliveries, links going
+up or down, and nodes that join, exit or come back. Each flag below selects a type of event. Without flags, all
+types are shown except that of --views.
 
 The command runs until you press Ctrl-C, the --for duration elapses or the network stops, and then exits
 with code 0.

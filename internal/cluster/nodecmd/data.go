@@ -27,9 +27,10 @@ type dataFlags struct {
 
 func (d *dataFlags) addTo(fs *pflag.FlagSet) {
 	fs.Var(&d.seed, "data-seed",
-		"`seed` for dealing the rows of --data to --num-nodes nodes; must be the same on every node (default 0)")
+		"`seed` for dividing the rows of --data among --num-nodes nodes; must be the same on every node (default 0)")
 	fs.Var(flags.Int(&d.share, 0, 1, gossip.MaxNodeID), "data-share",
-		"`number` of this node's share of the rows; above --num-nodes it gets none (default: its ID)")
+		"`number` of the share of --data that this node trains on (default: its ID)\n"+
+			"with a number above --num-nodes, the node gets no rows")
 	fs.Lookup("data-share").DefValue = "" // the usage text already names the default
 	fs.BoolVar(&d.isInherited, "inherit-data", false, "use the data inherited from start-network")
 	_ = fs.MarkHidden("inherit-data") // fails only for an unknown flag

@@ -51,8 +51,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.Var(flags.Int(&o.ID, 0, 1, gossip.MaxNodeID), "id",
 		"`ID` of this node, a positive integer (required)")
 	fs.StringVar(&o.Addr, "listen", "", "`address` to listen on, as HOST:PORT (required)")
-	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT], followed by ,outbound or ,inbound if it "+
-		"matters who dialed; can be repeated", o.addPeer)
+	fs.Func("peer", "`peer` to link to, as ID=HOST:PORT[@WEIGHT]; can be repeated\n"+
+		"append ,outbound or ,inbound if the protocol cares which side opened the link", o.addPeer)
 
 	o.Settings = settings.Bind(fs, settings.NodeProcess)
 	const valueUsage = "`number` that this node contributes if the protocol computes a mean (default: its ID)"

@@ -15,12 +15,15 @@ func Help() string {
 
 	b.WriteString("\nNODES\n" + paragraph("Node IDs and ranges (3,7,10..20), a percentage (30%), a count "+
 		"(5 nodes), or all. A percentage or a count selects at random, by the seed, among the nodes that are "+
-		"live at that time. In gossip simulate and gossip run it spares the origins of messages and writes: "+
-		"a single origin always, and several as long as other nodes are left. For drop, corrupt and lie it "+
-		"selects nodes that are still honest, and --from random and --from all use only the others."))
+		"live at that time."))
+	b.WriteString(paragraph("In gossip simulate and gossip run, a random choice avoids the origins, the nodes that " +
+		"publish messages or write keys. A single origin is never chosen. If there are several, they are chosen " +
+		"only when no other nodes are left."))
+	b.WriteString(paragraph("The faults drop, corrupt and lie choose among the nodes that are still honest. " +
+		"--from random and --from all then publish only at the nodes that were not chosen."))
 	b.WriteString(paragraph("With hubs (10% hubs, 5 hubs), a percentage or a count selects the nodes with the most " +
-		"peers in the topology, and the seed breaks ties. With a membership, only the first contacts count. Such " +
-		"an attack does not spare origins, so --from defaults to random and uses only the other nodes. " +
+		"peers in the topology, and the seed breaks ties. With a membership, only the initial peers count. Such " +
+		"an attack can hit any node, so --from defaults to random and uses only the other nodes. " +
 		"10% random and 5 random mean the same as 10% and 5 nodes."))
 	b.WriteString(paragraph("In a running network, all and rest include the nodes that are added later."))
 	b.WriteString(paragraph(`The nodes of a graph file also have names (Berlin,"New York"); see gossip help ` +

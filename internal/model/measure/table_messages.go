@@ -35,9 +35,9 @@ var metricsOfMessages = [...]Metric{{
 	IsLastInCSV:  true,
 }, {
 	Name: "traffic", Family: Copies, Unit: "updates/node", Axis: "copies sent per node", Source: demers,
-	Definition: "copies of a message that a live honest node sent, also after the last delivery; includes " +
-		"duplicates and lost copies, and excludes requests (m in Demers et al.). A part of a message counts as a " +
-		"fraction of a copy",
+	Definition: "number of copies of each message that a live honest node sent (m in Demers et al., who call a " +
+		"copy an update). It includes duplicates, lost copies and those sent after the last delivery, but no " +
+		"requests. A part of a message counts as a fraction of a copy. For bytes, see sent_bytes",
 	rows:         ofNodes | ofMessages,
 	OverTime:     TotalPerNode,
 	Real:         FromCounters,
@@ -101,7 +101,8 @@ var metricsOfMessages = [...]Metric{{
 	RevealedBy: "relative_error",
 }, {
 	Name: "messages", Family: Packets, Unit: "packets", Axis: "packets sent", Source: common,
-	Definition: "total payload and control packets sent, excluding membership packets (see member_messages)",
+	Definition: "total packets that all nodes sent: payload_messages plus control_messages, without membership " +
+		"packets (see member_messages). This is not the number of published messages, which --messages sets",
 }, {
 	Name: "payload_messages", Family: Packets, Unit: "packets", Axis: "payload packets sent", Source: common,
 	Definition: "total packets sent that carry a message (payload packets)",
