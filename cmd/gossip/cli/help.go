@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 
 	"gossip/cmd/gossip/internal/suggest"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/measure"
 	"gossip/internal/plugin/catalog"
+	"gossip/topology"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -113,8 +116,11 @@ func newHelpCommand(c *cli) *cobra.Command {
 		Use:   "help [command or topic]",
 		Short: "Show the help of a command or a topic",
 		Long: `
-Show everything about a command, a topic, a protocol, a membership, a preset or a topology. Without a name, list
-all commands and topics. gossip COMMAND --help is the short form.
+Show everything about a command, a topic, a protocol, a membership, a preset, a topology or a metric. Without a
+name, list all commands and topics. gossip COMMAND --help is the short form.
+
+If a name has several meanings, the command comes first and the metric last. The metric messages is therefore only in
+gossip help simulate-metrics.
 
 With -o json, the help of a command is an object with its usage, description, examples and flags. The topics
 exit-codes and simulate-metrics are arrays.
@@ -122,7 +128,7 @@ exit-codes and simulate-metrics are arrays.
 ` + exitStatus(),
 		Example: "  gossip help start-network\n  gossip help rumor\n  gossip help simulate-metrics -o json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return showHelp(cmd.Root(), args)
+			return showHelp(c, cmd.Root(), args)
 		},
 		ValidArgsFunction: completeByPosition(completeHelp),
 	}
@@ -132,7 +138,7 @@ exit-codes and simulate-metrics are arrays.
 }
 
 // showHelp prints the help of a command or a topic, or else describes what has the name in args.
-func showHelp(root *cobra.Command, args []string) error {
+func showHelp(c *cli, root *cobra.Command, args []string) error {
 	if about, rest, err := root.Find(args); err == nil && len(rest) == 0 {
 		return about.Help()
 	}
@@ -142,34 +148,54 @@ func showHelp(root *cobra.Command, args []string) error {
 		name = textbook.Protocol
 	}
 
-	describers := map[string]string{
-		suggest.Protocol:   "describe-protocol",
-		suggest.Membership: "describe-membership",
-		suggest.Preset:     "presets",
-		suggest.Topology:   "topologies",
-	}
-	describer := describers[suggest.KindOf(name)]
 	if _, err := fault.LookupKind(name); err == nil {
 		about, _, _ := root.Find([]string{"faults"})
 		return about.Help()
 	}
-	if describer == "" {
-		return unknownCommand(root, name)
+
+	describers := map[string]string{
+		suggest.Protocol:   "describe-protocol",
+		suggest.Membership: "describe-membership",
+		suggest.Preset:     "presets",
+	}
+	if describer, ok := describers[suggest.KindOf(name)]; ok {
+		about, _, _ := root.Find([]string{describer})
+		return about.RunE(about, []string{name})
 	}
 
-	about, _, _ := root.Find([]string{describer})
-	if !about.Runnable() {
-		return about.Help()
+	if kind, err := topology.Lookup(name); err == nil {
+		return c.print(newTopologyHelpResult(kind))
 	}
-	return about.RunE(about, []string{name})
+	if suggest.KindOf(name) == suggest.Topology { // the name is a list of topologies
+		return showHelp(c, root, []string{"topologies"})
+	}
+
+	// Tables show the names of metrics in upper case.
+	if metric, ok := measure.LookupMetric(strings.ToLower(name)); ok {
+		return c.print(metricHelpResult{metric})
+	}
+	return unknownCommand(root, name)
 }
 
-func completeHelp(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	var words []cobra.Completion
+// completeHelp offers the commands and topics that begin with word. If there are none, it offers such protocols,
+// memberships and presets.
+func completeHelp(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	isMismatch := func(offer cobra.Completion) bool { return !strings.HasPrefix(offer, word) }
+
+	var offers []cobra.Completion
 	for _, sub := range cmd.Root().Commands() {
 		if sub.IsAvailableCommand() || sub.IsAdditionalHelpTopicCommand() {
-			words = append(words, cobra.CompletionWithDesc(sub.Name(), sub.Short))
+			offers = append(offers, cobra.CompletionWithDesc(sub.Name(), sub.Short))
 		}
 	}
-	return words, cobra.ShellCompDirectiveNoFileComp
+	offers = slices.DeleteFunc(offers, isMismatch)
+	if len(offers) > 0 {
+		return offers, cobra.ShellCompDirectiveNoFileComp
+	}
+
+	for _, complete := range []completer{completeProtocols, completeMemberships, completePresets} {
+		others, _ := complete(cmd, args, word)
+		offers = append(offers, others...)
+	}
+	return slices.DeleteFunc(offers, isMismatch), cobra.ShellCompDirectiveNoFileComp
 }

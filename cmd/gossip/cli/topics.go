@@ -61,30 +61,42 @@ repeated edges are merged, with a note.
 `
 
 func newTopologiesTopic(c *cli) *cobra.Command {
-	help := "A topology is the graph that determines the peers of each node. These kinds are available; " +
-		"n is the number of nodes. Their usual names work too, such as ring, random-regular, power-law or Turán.\n\n"
+	help := `
+A topology is the graph that determines the peers (neighbors) of each node. Give its name and any parameter after the
+command. Below, n is the number of nodes, which -n sets, and a parameter in brackets is optional.
 
+  gossip start-network random-regular 4 -n 20
+`
 	for _, kind := range topology.Kinds() {
-		summary := kind.Summary
-		if kind.Nodes != "any number" {
-			summary += "; nodes: " + kind.Nodes
-		}
-		help += entry(kind.Synopsis(), summary)
-
-		for _, param := range kind.Params {
-			name := text.Words(param.Name)
-			if !param.Positional() {
-				name = "--" + param.Flag
-			}
-			if param.Default != "" {
-				name += " (default " + param.Default + ")"
-			}
-			help += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
-		}
+		help += "\n" + topologyEntry(kind)
 	}
 
 	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
-		help+graphFileHelp+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
+		help+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
+}
+
+// topologyEntry describes a kind of topology, its parameters and its possible sizes.
+func topologyEntry(kind topology.Kind) string {
+	help := entry(kind.Synopsis(), kind.Summary)
+	for _, param := range kind.Params {
+		name := text.Words(param.Name)
+		if !param.Positional() {
+			name = "--" + param.Flag
+		}
+		meaning := param.Doc
+		if param.Default != "" {
+			meaning += " (default " + param.Default + ")"
+		}
+		help += entry("  "+name, meaning+"; allowed: "+param.Bounds)
+	}
+
+	if kind.Nodes != "any number" {
+		help += entry("  number of nodes", kind.Nodes)
+	}
+	if kind.Name == topology.File {
+		help += "\n" + reflow(graphFileHelp) + "\n"
+	}
+	return help
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {
