@@ -47,7 +47,7 @@ func ExampleKinds() {
 	// Output:
 	// circular: a ring: every node has two neighbors
 	// random: a random regular graph: every node has the same number of random neighbors
-	//   [degree=3] number of neighbors per node, 2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)
+	//   [degree=3] number of neighbors per node, 2 to n-1, and an even number if n is odd (1 if n = 2, 0 if n = 1)
 	// powerlaw: a scale-free graph with clustering (Holme and Kim): a few hubs, and many nodes of low degree
 	//   [edges=3] number of edges added with each new node, 1 to n-1
 }

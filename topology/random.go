@@ -40,7 +40,7 @@ func randomKind() Kind {
 			Type:       Int,
 			Default:    "3",
 			Doc:        "number of neighbors per node",
-			Bounds:     "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
+			Bounds:     "2 to n-1, and an even number if n is odd (1 if n = 2, 0 if n = 1)",
 			min:        0,
 			max:        MaxNodes - 1,
 			defaultFor: defaultDegree,

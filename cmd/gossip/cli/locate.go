@@ -35,7 +35,7 @@ func newLocateCommand(c *cli) *cobra.Command {
 		Long: `
 Show which nodes are responsible for each KEY under consistent hashing, as in Dynamo. The command asks all nodes,
 groups them by their answers, and names those that do not answer. It stores and reads no values. The network must
-have been started with --membership phi.
+have been started with --membership ` + text.Or(catalog.MembershipsWithTokens()) + `.
 
 Each node owns some tokens, which are positions on a ring of hash values, and gossips them. A key belongs to the
 node with the next token clockwise from the key's hash. That node and the next different ones, --replicas in all,
@@ -51,8 +51,7 @@ locates it, for example one that moves to a new node.
 With --wait, the command asks four times a second until all nodes that answer agree, and prints each change.
 Nodes also have to agree on which of the listed nodes are down. Without --wait, disagreement is no error.
 
-A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tokens: ` +
-			text.Or(catalog.MembershipsWithTokens()) + `.
+A KEY is UTF-8 text of 1 to 1,024 bytes.
 
 ` + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the nodes did not agree in time",
