@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -60,6 +61,7 @@ func listFlags(*http.Request) (flags []map[string]string, _ error) {
 			return
 		}
 		_, usage := pflag.UnquoteUsage(f)
+		usage = strings.ReplaceAll(usage, "\n", "; ") // the details follow the first line, as in gossip help
 		flags = append(flags, map[string]string{"name": f.Name, "usage": usage, "value": f.DefValue})
 	})
 	return flags, nil

@@ -98,3 +98,16 @@ func TestAnUploadedGraphKeepsItsName(t *testing.T) {
 	_, err := os.Stat(strings.TrimPrefix(topology, "file "))
 	assert.ErrorIs(t, err, os.ErrNotExist)
 }
+
+func TestListedFlagsHaveTheirDetailsOnOneLine(t *testing.T) {
+	t.Parallel()
+	flags, err := listFlags(nil)
+	require.NoError(t, err)
+
+	usages := make(map[string]string)
+	for _, f := range flags {
+		assert.NotContains(t, f["usage"], "\n", f["name"])
+		usages[f["name"]] = f["usage"]
+	}
+	assert.Contains(t, usages["messages"], "(default 1); use 0 ")
+}

@@ -77,8 +77,8 @@ func (in *Inputs) Rows() []settings.Row {
 	return append(rows, settings.Row{
 		Name:    "zone-sizes",
 		Section: settings.TopologySection,
-		Help: "`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows of " +
-			"the matrix",
+		Help: "`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%\n" +
+			"with a latency matrix, names choose its regions, as in fra=150,iad=100",
 		Var:     flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String),
 		Example: "25%,75%",
 		For:     commands | settings.DescribeTopology,

@@ -88,7 +88,7 @@ const (
 // A Row is one setting: a flag, and a key of scenario files.
 type Row struct {
 	Name, Short string  // the name of the flag, and its one-letter shorthand
-	Help        string  // the help text; a word in backquotes names the value
+	Help        string  // the help text; a word in backquotes names the value; --help shows the first line
 	Label       string  // the name in plots; "" means the words of Name
 	Section     Section // the section of the help; set by InSection
 

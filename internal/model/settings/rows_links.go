@@ -9,15 +9,15 @@ import (
 
 // latencyRows returns the settings for how long a packet travels on a link.
 func latencyRows() []Row {
-	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
-		"normal (normal:10ms,2ms)"
-	const world = ", world (nodes in cities around the world)"
+	const distributions = "one-way packet `delay`, like 10ms, or 5ms..20ms for a random delay in that range\n" +
+		"a range is uniform, exp:10ms is exponential, and normal:10ms,2ms is normal"
+	const world = "; world places the nodes in cities around the world"
 
 	return []Row{
 		{
 			Name: "latency",
-			Help: distributions + world + ", or from the graph file: edges (each edge's number) or " +
-				"geo (the distance between the nodes); with a matrix, the delay within a region",
+			Help: distributions + world + "; with a topology file, edges uses the number on each edge, and geo uses " +
+				"the distance between the nodes; with a latency matrix, this flag sets the delay within a region",
 			Domain:   latenciesOrSources(),
 			Neutral:  "0s",
 			Example:  "7ms",
@@ -26,15 +26,20 @@ func latencyRows() []Row {
 			Needs:    []*Need{ContinuousTime},
 			In: []Override{
 				{For: Sweeps | Advise, Default: "5ms..20ms"},
-				{For: Advise, Help: distributions + world + "; with zones or a matrix, the delay within a region"},
+				{
+					For: Advise,
+					Help: distributions + world + "; with zones or a latency matrix, this flag sets the " +
+						"delay within a region",
+				},
 				{For: Fault, Help: distributions},
 			},
 			Set: func(n *Network, v Value) { n.Links.Latency = v.latency() },
 			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() },
 		},
 		{
-			Name:    "latency-between",
-			Help:    "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
+			Name: "latency-between",
+			Help: "one-way packet `delay` between zones, like 40ms\n" +
+				"if it is 0s or not set, --latency applies there too",
 			Label:   "latency between zones",
 			Domain:  latencies(),
 			Neutral: "0s",
@@ -46,8 +51,8 @@ func latencyRows() []Row {
 		},
 		{
 			Name: "latency-per",
-			Help: "`scope` of a random latency: draw a latency for each packet (message) or once per link direction " +
-				"(link) (default message)",
+			Help: "`scope` of a random latency: message draws a new delay for each packet, and link draws one " +
+				"for each direction of a link (default message)",
 			Domain:  Words("message or link", "message", "link"),
 			Neutral: "message",
 			Example: "link",
@@ -59,8 +64,8 @@ func latencyRows() []Row {
 		},
 		{
 			Name: "latency-jitter",
-			Help: "random `delay` that is added to each latency from a matrix, world, geo or edges, like 0ms..5ms or " +
-				"exp:2ms",
+			Help: "random `delay` to add to each packet, like 0ms..5ms or exp:2ms\n" +
+				"it applies to a latency matrix, and to --latency world, geo or edges",
 			Domain:  latencies(),
 			Neutral: "0s",
 			Example: "exp:2ms",
@@ -69,8 +74,8 @@ func latencyRows() []Row {
 			In: []Override{
 				{
 					For: Advise,
-					Help: "random `delay` that is added to each latency from a matrix or world, like 0ms..5ms or " +
-						"exp:2ms",
+					Help: "random `delay` to add to each packet, like 0ms..5ms or exp:2ms\n" +
+						"it applies to a latency matrix, and to --latency world",
 				},
 			},
 			Set: func(n *Network, v Value) { n.Links.Jitter = v.latency() },
@@ -97,8 +102,9 @@ func nodeDelayRows() []Row {
 		},
 		{
 			Name: "upload",
-			Help: "upload `rate` of each node, shared evenly among its busy links, like 10MB or 50Mbit (per second); " +
-				"or classes of nodes, like 20%=1Gbit,80%=50Mbit or 1..4=1Gbit,rest=50Mbit (default: unlimited)",
+			Help: "upload `rate` of each node per second, like 10MB or 50Mbit (default: unlimited)\n" +
+				"the busy links of a node share it evenly; to give nodes different rates, write " +
+				"20%=1Gbit,80%=50Mbit or 1..4=1Gbit,rest=50Mbit",
 			Domain:  Domain{parseOwn: parseUploads, hasOwnCommas: HasClasses},
 			Example: "1Mbit",
 			For:     AllDrivers | Fault,
@@ -137,8 +143,9 @@ func packetRows() []Row {
 			Get:     func(n *Network) string { return unlessZero(n.Links.Duplicate, percentText) },
 		},
 		{
-			Name:    "bandwidth",
-			Help:    "`rate` in each direction of a link, like 1MiB or 50Mbit (per second) (default: unlimited)",
+			Name: "bandwidth",
+			Help: "`rate` per second in each direction of a link, like 1MiB or 50Mbit (default: unlimited)\n" +
+				"--upload limits all links of a node together",
 			Label:   "bandwidth per second",
 			Domain:  Domain{parseOwn: parseBandwidths},
 			Example: "1Mbit",
@@ -167,16 +174,15 @@ func packetRows() []Row {
 func roundRows() []Row {
 	return []Row{
 		{
-			Name:     "synchronous",
-			Help:     "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
-			Form:     Single,
-			Domain:   DomainOf(BoolValue),
-			Neutral:  "false",
-			Example:  "true",
-			For:      Simulate,
-			WhyNot:   noRounds,
-			Everyday: Simulate,
-			Set:      func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() },
+			Name:    "synchronous",
+			Help:    "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
+			Form:    Single,
+			Domain:  DomainOf(BoolValue),
+			Neutral: "false",
+			Example: "true",
+			For:     Simulate,
+			WhyNot:  noRounds,
+			Set:     func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() },
 		},
 		{
 			Name: "connection-limit",

@@ -17,8 +17,10 @@ func countRows() []Row {
 
 	return []Row{
 		{
-			Name:     "messages",
-			Help:     "`number` of messages to publish per run; 0 measures a membership alone (default 1)",
+			Name: "messages",
+			Help: "`number` of messages to publish per run (default 1)\n" +
+				"use 0 to measure only the membership protocol; the metric named messages is different: it counts " +
+				"the packets that nodes send",
 			Domain:   Integers(0, MaxMessages),
 			Example:  "3",
 			For:      Measuring | Bench,
@@ -29,8 +31,9 @@ func countRows() []Row {
 					For:     Compare,
 					Default: "5",
 					Domain:  new(Integers(0, 1000)),
-					Help: "`number` of messages to publish: the first from node 1, the second from node 2, and so " +
-						"on; 0 compares a membership alone",
+					Help: "`number` of messages to publish\n" +
+						"the first comes from node 1, the second from node 2, and so on; use 0 to compare only the " +
+						"membership protocol",
 				},
 				{
 					For:    Bench,
@@ -42,8 +45,9 @@ func countRows() []Row {
 		},
 		{
 			Name: "warmup",
-			Help: "`number` of initial messages to exclude from the metrics, for example while plumtree builds its " +
-				"tree",
+			Help: "`number` of initial messages to exclude from the metrics, for example while plumtree builds " +
+				"its tree\n" +
+				"to wait for some time before the first message, use --settle",
 			Domain:  Integers(0, MaxMessages-1),
 			Neutral: "0",
 			Example: "1",
@@ -62,9 +66,9 @@ func scheduleRows() []Row {
 	return []Row{
 		{
 			Name: "from",
-			Help: "`origin` of the messages: a node ID or name, all (every node in turn, across the messages " +
-				"and the runs), random, or hubs (the node with the most peers) (default 1, or random if a fault " +
-				"attacks hubs)",
+			Help: "`origin` of the messages: a node ID or name, random, all or hubs (default 1)\n" +
+				"all takes every node in turn, across messages and runs; hubs is the node with the most peers; if a " +
+				"fault attacks hubs, the default is random",
 			Domain:  Domain{parseOwn: parseOrigins},
 			Example: "2",
 			For:     Sweeps,
@@ -99,8 +103,8 @@ func scheduleRows() []Row {
 		},
 		{
 			Name: "arrivals",
-			Help: "`process` by which messages are published at the --rate: regular, or poisson for exponential gaps " +
-				"(default regular)",
+			Help: "`spacing` of the messages of --rate: regular for equal gaps, or poisson for random, " +
+				"exponential gaps (default regular)",
 			Domain:  Words("regular or poisson", "regular", "poisson"),
 			Neutral: "regular",
 			Example: "poisson",
@@ -146,8 +150,8 @@ func urgencyRows() []Row {
 		},
 		{
 			Name: "priority",
-			Help: "let urgent messages overtake; --priority=false,true compares with one queue " +
-				"for all (default true)",
+			Help: "let urgent messages overtake the others (default true)\n" +
+				"with false, all messages wait in one queue; --priority=false,true compares both",
 			Domain:  DomainOf(BoolValue),
 			Example: "false",
 			For:     Sweeps,
@@ -182,8 +186,9 @@ func textRows() []Row {
 		},
 		{
 			Name: "entropy",
-			Help: "entropy of the texts of --size in a network with --compress, in whole `bits` per byte from 0 to " +
-				"6; a text uses 2^bits different characters (default 6, random base64)",
+			Help: "how random the texts of --size are for --compress, in whole `bits` per byte from 0 to 6 " +
+				"(default 6, random base64)\n" +
+				"a text uses 2^bits different characters, so fewer bits compress better",
 			Label:   "entropy in bits per byte",
 			Domain:  Integers(0, filler.MaxEntropy),
 			Example: "2",
@@ -221,8 +226,9 @@ func reachRows() []Row {
 		},
 		{
 			Name: "subscribers",
-			Help: "`fraction` of the nodes that subscribe to the topic of the messages, like 10%; the origins are " +
-				"among them, and metrics count only them (default: all)",
+			Help: "`fraction` of the nodes that subscribe to the topic of the messages, like 10% (default: " +
+				"all)\n" +
+				"messages start at subscribers, and the metrics count only subscribers",
 			Domain:  Between(Share, "0.000001", "1"),
 			Example: "50%",
 			For:     Measuring,
@@ -292,8 +298,8 @@ func otherWorkRows() []Row {
 		},
 		{
 			Name: "data",
-			Help: "CSV or TSV `file` from which protocol learning trains: rows of numbers with one of two class " +
-				"labels (default: synthetic data)",
+			Help: "CSV or TSV `file` with training data for --protocol learning; each row has numbers and one " +
+				"of two class labels (default: synthetic data)",
 			Form:    Single,
 			Domain:  File("the name of a CSV or TSV file"),
 			Example: "data.csv",
@@ -317,8 +323,8 @@ func faultRows() []Row {
 	return []Row{
 		{
 			Name: "fault",
-			Help: "inject a `fault`, like 'crash 30% at 2s', or sweep over its numbers, like 'crash 0..50%:10%'; " +
-				"can be repeated; see gossip help faults",
+			Help: "inject a `fault`, like 'crash 30% at 2s'; can be repeated; see gossip help faults\n" +
+				"a number in it can be a list or a range, as in 'crash 0..50%:10%'",
 			Form:     Repeated,
 			Example:  "crash 2",
 			For:      Measuring | Judge | Advise,
@@ -327,8 +333,8 @@ func faultRows() []Row {
 			In: []Override{
 				{
 					For: Advise,
-					Help: "a `fault` of an incident, in which the pool may declare no live member dead; " +
-						"can be repeated",
+					Help: "a `fault` that the cluster must tolerate, like 'pause 7 for 12s'; can be repeated\n" +
+						"the command looks for settings with which no live member is declared dead",
 				},
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
 				{

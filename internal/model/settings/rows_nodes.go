@@ -32,8 +32,9 @@ func protocolRows() []Row {
 			In: []Override{
 				{
 					For: Advise,
-					Help: "a setting in which your cluster differs from the preset, as `NAME=VALUE`; also takes the " +
-						"names of memberlist, Consul and Loki, like suspicion_mult=6; can be repeated",
+					Help: "a setting in which your cluster differs from the preset, as `NAME=VALUE`; can be " +
+						"repeated\n" +
+						"the names that memberlist, Consul and Loki use work too, like suspicion_mult=6",
 				},
 			},
 		},
@@ -61,7 +62,7 @@ func protocolRows() []Row {
 func protocolOptionRows() []Row {
 	const (
 		signedHelp   = "sign each message at its origin (Ed25519), and reject copies without a valid signature"
-		compressHelp = "compress the batches between nodes (DEFLATE) where that makes them shorter"
+		compressHelp = "compress each batch of packets between nodes with DEFLATE, if that makes it shorter"
 	)
 
 	return []Row{
@@ -98,8 +99,9 @@ func protocolOptionRows() []Row {
 		},
 		{
 			Name: "settle",
-			Help: "warm-up `time` before the run starts, for a membership or a protocol that builds a mesh, like 30s " +
-				"(default: at least 10 membership periods, plus what the protocol or your own membership needs)",
+			Help: "`time` to let the membership or the protocol's mesh form before the run starts, like 30s " +
+				"(default: at least 10 membership periods, plus what the protocol or your own membership needs)\n" +
+				"to exclude the first messages from the metrics instead, use --warmup",
 			Domain:  Between(DurationValue, "0s", "24h"),
 			Example: "3s",
 			For:     Sweeps,

@@ -59,9 +59,10 @@ var topologyRows = sync.OnceValue(func() []settings.Row {
 				continue
 			}
 
+			help := fmt.Sprintf("for topology %s: %s (default %s)", topology.UsualName(kind.Name), p.Doc, p.Default)
 			row := settings.Row{
 				Name:    p.Flag,
-				Help:    fmt.Sprintf("%s: %s (default %s)", kind.Name, p.Doc, p.Default),
+				Help:    help,
 				Domain:  topologyParamDomain(p),
 				Example: "0.9",
 				For:     withTopology,
@@ -109,16 +110,18 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		},
 		{
 			Name: "graph-header",
-			Help: "`answer` to whether the first line of the topology file has titles or counts: " +
-				"yes or no (default: detected)",
+			Help: "whether the first line of the topology file is a header with titles or counts: `yes/no` " +
+				"(default: detected)",
 			Var:     choice(&opts.Header, "yes", "no"),
 			Example: "yes",
 			For:     withTopology,
 		},
 		{
 			Name: "node-columns",
-			Help: "the two `columns` that have the nodes in the topology file, or else in a list of latencies, " +
-				"by title or number, like 2,3, or their keys in a JSON graph (default: detected)",
+			Help: "the two `columns` of the topology file that name the ends of an edge, by title or number, " +
+				"like 2,3 (default: detected)\n" +
+				"for a JSON graph, give the two keys; without a topology file, the flag applies to a file that " +
+				"lists latencies",
 			Var:     flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone),
 			Example: "2,1",
 			For:     withTopology | settings.Advise,
@@ -129,8 +132,10 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		},
 		{
 			Name: "edge-column",
-			Help: "`column` or attribute that has the weights or latencies in the topology file, or else in a list " +
-				"of latencies, by title or number; none ignores those of a graph (default: detected)",
+			Help: "`column` or attribute of the topology file that has the weights or latencies, by title or " +
+				"number (default: detected)\n" +
+				"none ignores the weights of a graph; without a topology file, the flag applies to a file that " +
+				"lists latencies",
 			Var:     flags.Text(&opts.EdgeColumn, "", "a title, a number or none"),
 			Example: "none",
 			For:     withTopology | settings.Advise,
@@ -148,8 +153,8 @@ func (s *Scenario) runRows() []settings.Row {
 	preset := settings.Row{
 		Name:    "preset",
 		Section: settings.ProtocolSection,
-		Help: "`name` of a real system whose settings to use, like " +
-			"consul-lan or ethereum; other settings override it; see gossip presets",
+		Help: "`name` of a real system whose settings to use, like consul-lan or ethereum; see gossip presets\n" +
+			"your own settings override those of the preset",
 		Var:      PresetVar(&s.Preset.Preset),
 		Example:  "cdn-purge",
 		For:      settings.AllDrivers,
@@ -160,8 +165,9 @@ func (s *Scenario) runRows() []settings.Row {
 	}
 
 	runs := settings.Row{
-		Name:    "runs",
-		Help:    "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
+		Name: "runs",
+		Help: "`number` of runs for each combination of settings (default: 20, or as few as 3 for large " +
+			"simulations)",
 		Var:     flags.Int(&s.Runs, 0, 1, MaxRuns),
 		Example: "2",
 		For:     settings.Sweeps,
@@ -170,7 +176,9 @@ func (s *Scenario) runRows() []settings.Row {
 			{For: settings.Advise, Because: "it chooses the number of runs for each check itself"},
 		},
 		Everyday: settings.Sweeps,
-		In:       []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}},
+		In: []settings.Override{
+			{For: settings.Run, Help: "`number` of runs for each combination of settings (default 1)"},
+		},
 	}
 
 	seed := settings.Row{
@@ -198,9 +206,10 @@ func (s *Scenario) runRows() []settings.Row {
 
 	until := settings.Row{
 		Name: "until",
-		Help: "maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous " +
-			"(default: 1h, or 100000 rounds; for learning, 100 cycles); if set, a run with a membership other than " +
-			"static continues until then",
+		Help: "simulated `time` at which a run stops, like 30s, or a number of rounds with --synchronous " +
+			"(default: 1h, or 100000 rounds; for learning, 100 cycles)\n" +
+			"this is a limit, not a duration: a run that is done ends earlier; but with a membership other than " +
+			"static, a run lasts for the whole time that you give",
 		Form:    settings.Single,
 		Domain:  settings.Text("a time like 30s, or a number of rounds"),
 		Example: "9s",
@@ -211,13 +220,14 @@ func (s *Scenario) runRows() []settings.Row {
 		In: []settings.Override{
 			{
 				For:  settings.Advise,
-				Help: "`length` of the incident (default: until its faults have ended; 5m for one without an end)",
+				Help: "`length` of the incident (default: until its faults have ended, or 5m if a fault has no end)",
 			},
 			{
 				For: settings.Run,
-				Help: "maximum `time` of a run, like 30s; if set, a run with a membership other than static " +
-					"continues until then (default: 30s after the last message and fault, and for crashes as long " +
-					"as the membership may need)",
+				Help: "`time` at which a run stops, like 30s (default: 30s after the last message and fault, or " +
+					"as long as the membership may need to detect a crash)\n" +
+					"this is a limit, not a duration: a run that is done ends earlier; but with a membership other " +
+					"than static, a run lasts for the whole time that you give",
 			},
 		},
 	}
@@ -233,8 +243,9 @@ func (s *Scenario) outputRows() []settings.Row {
 
 	return settings.InSection(settings.OutputSection, []settings.Row{
 		{
-			Name:     "metrics",
-			Help:     "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics",
+			Name: "metrics",
+			Help: "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics\n" +
+				"--plot shows them too, unless --metric picks one",
 			Var:      flags.New(new(string), "", "names", s.setMetrics, strings.Clone),
 			Example:  "messages",
 			For:      settings.Sweeps,
@@ -242,8 +253,8 @@ func (s *Scenario) outputRows() []settings.Row {
 		},
 		{
 			Name: "per",
-			Help: "`kind` of the rows of the results and of the plot: time, node, message or run " +
-				"(default: one row for each point of a sweep)",
+			Help: "break the results and the plot down by this `unit`: time, node, message or run (default: one " +
+				"row for each combination of settings)",
 			Var:     per,
 			Example: "run",
 			For:     settings.Sweeps,
@@ -257,10 +268,8 @@ func (s *Scenario) outputRows() []settings.Row {
 		},
 		{
 			Name: "among",
-			Help: "limit the metrics to some `nodes`: deliveries and traffic at them, suspicions and false " +
-				"alarms about them; write them as in a fault, like '10% hubs', or unaffected (named by no fault), " +
-				"affected, or for topology dial, reachable or unreachable; the shared state and the graph, except " +
-				"degree, are measured as a whole",
+			Help: "measure only these `nodes`, like 1..10, '10% hubs' or unaffected\n" +
+				"see MEASURING SOME NODES in gossip help simulate",
 			Form:    settings.Single,
 			Domain:  settings.Text("a choice of nodes"),
 			Example: "2..4",
@@ -268,15 +277,16 @@ func (s *Scenario) outputRows() []settings.Row {
 			Needs:   []*settings.Need{settings.Spreading},
 			In: []settings.Override{{
 				For: settings.Advise,
-				Help: "the `nodes` that the pool may not declare dead in the incident, like 1..5, or unaffected " +
-					"(named by no fault) (default: all)",
+				Help: "the `nodes` that must not be declared dead during the incident, like 1..5 (default: " +
+					"all)\n" +
+					"unaffected means the nodes that no fault names",
 			}},
 		},
 		{
 			Name: "baseline",
-			Help: "also print each point's difference from the point with these `values`, like " +
-				"protocol=gossipsub, and its other values; runs with the same seed are compared, and n.s. marks a " +
-				"difference that is not significant",
+			Help: "in a sweep, also print how the results differ from those with this `NAME=VALUE`, like " +
+				"protocol=flood\n" +
+				"see SWEEPS in gossip help simulate",
 			Var:     flags.New(&s.baseline, "", "values", s.addBaseline, strings.Clone),
 			Example: "protocol=flood",
 			For:     settings.Sweeps,
