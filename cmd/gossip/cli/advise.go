@@ -25,43 +25,59 @@ import (
 )
 
 const adviseHelp = `
-Recommend a protocol and its settings, so that a message reaches every live node with the given probability
-despite packet loss and crashed nodes. With --membership swim or --fault, recommend settings for failure detection
-instead.
+Recommend settings for a network. The flags choose one of three questions:
 
-Formulas predict the minimum degree, fanout or k that each protocol needs, and simulations check the predictions.
-The table has one row with the prediction for each protocol. The row below it has the simulation results: how
-many runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the
-packets that the whole network sends per message. --theory skips the simulations and prints the formulas
-instead.
+  by default         Which protocol reaches every live node with the probability
+                     --reliability, despite packet loss and crashed nodes?
+  --membership swim  Which settings detect failures in time, with few false
+                     alarms?
+  --fault            Which settings keep live members from being declared dead
+                     during an incident?
 
-Among the protocols that meet --reliability, the command recommends the one that sends the fewest packets,
-or the fastest one with --prefer time. The recommendation comes with two commands: one starts the recommended
-network, and the other repeats its simulation.
+[details]
+CHOOSING A PROTOCOL
 
-For advice on a protocol, TOPOLOGY is random-regular [DEGREE] or full, which --topology and --degree also choose.
+Among the protocols that meet --reliability, the command recommends the one that sends the fewest packets, or the
+fastest one with --prefer time. It prints one command that starts the recommended network, and one that repeats its
+simulation.
 
-Times assume a latency of 10ms per packet. For a protocol that works in rounds, a round takes one interval of
-the protocol.
+Formulas predict the smallest degree, or the smallest parameter fanout or k, that each protocol needs. Simulations
+then check the predictions. --theory skips the simulations, and prints the formulas instead.
 
---loss models a datagram network. The links of start-network lose no packets unless you also pass --loss to
-it.
+The table has two rows for each protocol. The first is the prediction. The second has the simulation results: how many
+runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the packets that the
+whole network sends per message.
 
-With --membership swim, the command starts from the settings of --preset, and changes as few as possible to meet the
-goals --detect, --false-alarms and --pause. It changes only settings that Consul has, or Loki and Mimir with --preset
-loki. It prints the figures before and after, a block for the configuration file, and a command that replays the
-simulation. Without a goal, it reports what the preset achieves.
+TOPOLOGY must be random-regular [DEGREE] or full. You can also give it with --topology and --degree.
 
-Formulas predict the figures, and simulations check them. A goal is "met" if the simulations show it, and "not refuted"
-if they are too small for that, as for rare false alarms. --pause is about a stall, as in a garbage collection, in which
-not even one node may declare the stalled node dead. A node whose network fails is declared dead sooner, so the command
-also measures the longest stall and the longest outage that most of the pool tolerates. If no settings meet the goals,
-the command shows the closest ones, and exits with 3.
+Times assume a latency of 10ms per packet. If a protocol works in rounds, a round takes one interval of the protocol.
+--loss models a network that drops packets, as with UDP. The links of start-network lose no packets unless you pass
+--loss there too.
 
-An incident is given as --fault, or in a --scenario of gossip simulate. The command replays it with one change after the
-other, until the pool declares no live member dead (the metric pool_deaths), or none of those in --among. If only a few
-nodes believe in deaths, it names them instead of changing a setting. If no setting helps, it names the nodes to repair
-or remove, and exits with 3.
+TUNING FAILURE DETECTION
+
+With --membership swim, the command starts from the settings of --preset, and changes as few as possible to meet your
+goals: --detect, --false-alarms and --pause. It changes only settings that Consul offers, or with --preset loki, those
+that Loki and Mimir offer. Without a goal, it reports what the preset achieves.
+
+The output has the figures before and after the change, a block for your configuration file, and a command that
+repeats the simulation. If no settings meet the goals, the command shows the closest ones, and exits with code 3.
+
+Formulas predict the figures, and simulations check them. A goal is "met" if the simulations confirm it. It is "not
+refuted" if they are too small to confirm it, as happens with rare false alarms.
+
+--pause is the time for which a node may stall, as in a garbage collection, before even one other node declares it
+dead. A node that loses its network is declared dead sooner than one that stalls. The command therefore also measures
+the longest stall and the longest outage that most members tolerate.
+
+TOLERATING AN INCIDENT
+
+Describe the incident with --fault, or in a --scenario file of gossip simulate. The command simulates it, and tries
+one change of the settings after another, until no live member is declared dead by a majority of the others (the
+metric pool_deaths). With --among, only the members that you name must stay alive.
+
+If only a few nodes declare live members dead, the command names these nodes instead of changing a setting. If no
+setting helps, it names the nodes to repair or remove, and exits with code 3.
 
 `
 
@@ -133,9 +149,10 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 		"required `probability` that a message reaches all live nodes")
 
 	fs.Var(flags.New(&q.Topology, topology.Random, "name", readAdvisedTopology, strings.Clone), "topology",
-		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
+		"`kind` of topology: random-regular or full (a complete graph)")
+	fs.Lookup("topology").DefValue = topology.UsualName(topology.Random)
 	fs.Var(flags.Int(&q.Degree, 0, 0, advise.MaxDegree), "degree",
-		"number of peers per node in the random topology (default: as many as each protocol needs)")
+		"number of peers per node in the random-regular topology (default: as many as each protocol needs)")
 	fs.Var(flags.Choice(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
 		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
 

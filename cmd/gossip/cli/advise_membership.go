@@ -40,8 +40,7 @@ type membershipAdvice struct {
 func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
 	fs.Var(flags.Text(&m.membership, "", "the name of a membership"), "membership",
-		"recommend settings for the failure detection of the membership with this `name` ("+tuning.Membership()+
-			") instead of a protocol")
+		"tune failure detection instead of choosing a protocol; the `name` must be "+tuning.Membership())
 
 	var presets []string
 	for _, p := range tuning.Presets() {
@@ -52,10 +51,10 @@ func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
 
 	goals := &m.goals
 	fs.Var(durationFlag(&goals.Detect, time.Millisecond), "detect",
-		"goal: the mean `time` from a crash until the last node has declared the node dead, like 10s")
+		"goal: the mean `time` until all nodes have declared a crashed node dead, like 10s")
 	fs.Var(flags.New(&goals.FalseAlarms, tuning.Rate{}, "rate", tuning.ParseRate, tuning.Rate.String), "false-alarms",
-		"goal: the highest `rate` at which live nodes are declared dead, per node and hour (0.001), or like "+
-			"1/cluster/day or 1/node/year")
+		"goal: the highest `rate` at which live nodes are declared dead, like 1/cluster/day or 1/node/year\n"+
+			"a plain number, like 0.001, is per node and hour")
 	fs.Var(durationFlag(&goals.Pause, time.Millisecond), "pause",
 		"goal: the `time` for which a node may stall without being declared dead, like 15s")
 

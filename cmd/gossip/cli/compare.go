@@ -27,10 +27,17 @@ func newCompareCommand(c *cli) *cobra.Command {
 		Use:   "compare [TOPOLOGY [PARAM]]",
 		Short: "Compare the simulator with real processes",
 		Long: `
-Run the same topology, protocol and messages once with real processes and 100 times in the simulator, and
-compare the metrics (see gossip help simulate-metrics). TOPOLOGY and PARAM choose the graph; the default is
-random-regular, with up to 3 peers per node unless the protocol is designed for more.
-The real network is temporary, and is stopped afterwards.
+Compare the simulator with real nodes, to check that both give the same results. This command does not compare
+protocols. For that, give simulate a list:
+
+  gossip simulate --protocol flood,rumor
+
+The same experiment runs once on a temporary network of real processes, and 100 times in the simulator. TOPOLOGY is
+random-regular by default; gossip help topologies lists the others.
+
+[details]
+The default topology gives each node up to 3 peers, or more if the protocol is designed for more. gossip help
+simulate-metrics defines the metrics.
 
 A deterministic metric, one that depends only on the graph and the protocol, must be equal on both sides. If
 it is not, it is marked DIFFERENT and the exit code is 3. Every other metric is marked as inside or outside
@@ -40,8 +47,8 @@ The network flags apply to both sides. Without any latency, the simulator uses
 the latency measured on the real network. Real messages then take longer than simulated ones, because many nodes
 share a few CPU cores.
 
-With --fault or --subscribers, both sides have the same Byzantine nodes and subscribers. The messages come from
-the honest subscribers in turn, and the metrics count only these.
+With --fault or --subscribers, the same nodes misbehave or subscribe on both sides. The honest subscribers take turns
+publishing the messages, and the metrics count only these nodes.
 
 With --compress, bytes are not deterministic: the size of a frame depends on the times of its messages, which
 differ between the two sides. Real times also include the time to compress.
@@ -49,13 +56,13 @@ differ between the two sides. Real times also include the time to compress.
 With --membership, the node degrees are compared as well. If every node knows all members, as with swim, an
 eighth of the nodes are killed at the end to compare failure detection times.
 
-With protocol learning, both sides learn for 10 cycles, and the test errors are compared.
+With --protocol learning, both sides learn for 10 cycles, and the test errors are compared.
 
 ` + exitStatus(exitGoal, exitTimedOut, exitInconclusive),
 		Example: `  gossip compare
   gossip compare circular -n 8 --protocol dedup --messages 10
-  gossip compare random 4 --protocol rumor --param k=3 --seed 7 -o json
-  gossip compare random 4 -n 100 --latency 50ms..200ms
+  gossip compare random-regular 4 --protocol rumor --param k=3 --seed 7 -o json
+  gossip compare random-regular 4 -n 100 --latency 50ms..200ms
   gossip compare -n 32 --membership swim
   gossip compare full -n 8 --protocol averaging`,
 		Args: cobra.ArbitraryArgs,
@@ -71,8 +78,8 @@ With protocol learning, both sides learn for 10 cycles, and the test errors are 
 	fs := cmd.Flags()
 	opts.network.addTo(cmd, settings.Compare)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
-		"maximum time to wait for each message to reach every node and for the network to become idle; the "+
-			"default does not count long timers of the protocol")
+		"maximum time to wait for each message to reach every node, and for the network to become idle\n"+
+			"unless you set it, time spent waiting for the protocol's long timers does not count")
 	opts.open.AddTo(fs)
 	explainRefusals(cmd, settings.Compare)
 

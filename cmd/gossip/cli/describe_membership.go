@@ -33,9 +33,11 @@ detect failures and replace dead peers. The default, static, does none of this a
 topology. With any other membership, the topology only determines which nodes know each other at the start.
 
 To use a membership, pass --membership NAME to start-network or simulate, and set its parameters with --param
-NAME=VALUE. Parameter names start with the name of the membership, as in swim_interval. You can omit that
-prefix unless you also pass a --protocol that has a parameter of the same name. If a membership models a real
-system, its description ends with that system's names of the parameters, which --param accepts too.
+NAME=VALUE.
+
+Parameter names start with the name of the membership, as in swim_interval. You can omit that prefix, unless your
+--protocol has a parameter of the same name. If a membership models a real system, --param also accepts the names that
+this system uses. The description of the membership lists them.
 
 With a membership, simulate reports additional metrics, such as detection times and false positives. See
 gossip help simulate-metrics.

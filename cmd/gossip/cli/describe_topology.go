@@ -47,15 +47,15 @@ clustering, transitivity, connectivity and spectral gap. Connectivity is the min
 fail to disconnect the rest. No network is started. gossip help topologies lists the kinds of topology and
 their parameters.
 
-The graph of a file need not be connected. Then the output also has the number of components, and the size and
+If the graph in a file is not connected, the output also has the number of components, and the size and
 diameter of the largest one. With --largest-component, all metrics describe that component.
 
 The graph can have a million nodes or more. A metric that would take too long to compute exactly is estimated
 and marked with "about", unless you pass --exact.
 
 ` + exitStatus(),
-		Example: `  gossip describe-topology random 3 -n 16
-  gossip describe-topology powerlaw -n 100000 --seed 1
+		Example: `  gossip describe-topology random-regular 3 -n 16
+  gossip describe-topology power-law -n 100000 --seed 1
   gossip describe-topology file edges.txt -o json
   gossip describe-topology file Abilene.gml --largest-component`,
 		Args: wantsTopology("a topology: " + text.Or(kindNames())),

@@ -22,23 +22,34 @@ Run copies of your own program as the nodes of a network, send them requests whi
 whether they work. The program speaks Maelstrom's protocol: one JSON message per line on standard input and
 standard output. It runs with your rights and without a sandbox. doc/guides/own-node.md shows how to write one.
 
-The program can call the services seq-kv, lin-kv, lww-kv and lin-tso. doc/reference/judge.md is the reference.
+The default TOPOLOGY is grid; see gossip help topologies. In the broadcast workload, each node is told its neighbors,
+but may send to any node. The program can also call Maelstrom's services seq-kv, lin-kv, lww-kv and lin-tso.
 
-After --duration and the last fault, the network heals. The judge then reads every live node until the reads are
-complete, for at most the time of --recovery. The run is invalid if a last read lacks a value, has one twice or is not
-answered, if any read has a value that no client sent, or if a figure misses its limit. The report has the verdict
-and its cause. If the load of the machine may have caused the failure, the run is inconclusive.
+The program and the report call the nodes n0, n1 and so on. A --fault accepts these names, and also node numbers,
+where 1 is n0; see gossip help faults.
 
---search makes many short runs on small random graphs, with random latencies and faults. It shrinks the first run that
-fails, saves its record, and prints a command that repeats it until it fails. A topology, -n, --duration, --rate,
---concurrency, --latency and --loss stay fixed if you give them. In a search, the default of --recovery is 1m, and that
-of --timeout 30s.
+To use a command line written for Maelstrom, see gossip help judge test. doc/reference/judge.md is the full reference.
 
-The default TOPOLOGY is grid; see gossip help topologies. Broadcast nodes are told their neighbors in it, but
-may send to any node. The program and the report call the nodes n0, n1 and so on. Faults accept these names, and also
-numbers from 1; see gossip help faults.
+THE VERDICT
 
-gossip judge test takes the command lines of Maelstrom; see gossip help judge test.
+Clients send requests for the time of --duration. After the last request and the last fault, the network heals. The
+judge then reads every live node until it has all values, for at most the time of --recovery. The run is invalid if:
+
+  - a node's final read lacks a value, has one twice, or is not answered
+  - any read has a value that no client sent
+  - a result misses a limit that you set, such as --max-latency
+
+The report gives the verdict and its cause. If the load on the machine may have caused the failure, the run is
+inconclusive.
+
+SEARCHING FOR A FAILURE
+
+--search makes many short runs on small random graphs, with random latencies and faults. It reduces the first run that
+fails to a smaller one, and saves the record of that run. It also prints a command that repeats the run until it fails
+again.
+
+The search does not vary TOPOLOGY, -n, --duration, --rate, --concurrency, --latency or --loss if you give them. In a
+search, --recovery defaults to 1m, and --timeout to 30s.
 
 ` + judgeExitStatus(),
 		Example: `  gossip judge -- python3 node.py

@@ -72,24 +72,26 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	o.addLimitFlags(fs)
 
 	fs.Var(optionalFlag(&o.Value, "number", readWorkloadValue), "value",
-		"`value` to explain and show (default: the first lost or duplicated one, or else the slowest)")
+		"the submitted `value` whose spread the report, --ui and --trace show (default: the first lost or "+
+			"duplicated one, or else the slowest)")
 	fs.Var(durationFlag(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
 		"arrive; these reads affect no figure")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
-		"write the spread of that value to a `file` for gossip replay")
-	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of one value (see --value) in the web UI")
+		"write the spread of one value (see --value) to a `file` for gossip replay")
+	fs.BoolVar(&o.ui, "ui", false, "after the run, show in the web UI how one value spread\n"+
+		"--value chooses the value")
 	o.webUI.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
-		"keep each node's standard error (n0.log and so on) and all messages in this `directory`; with --search, "+
-			"those of the failure")
+		"keep each node's standard error (n0.log and so on) and all messages in this `directory`\n"+
+			"a search keeps those of the run that failed")
 
 	defaultRuns := strconv.Itoa(search.DefaultRuns)
 	searchFlag := fs.VarPF(flags.Int(&o.searchRuns, 0, 1, judge.MaxOperations), "search", "",
-		"look for a failure in this number of short `RUNS` with random faults (default "+defaultRuns+")")
+		"look for a failure in up to `RUNS` short runs with random faults (default "+defaultRuns+")")
 	searchFlag.NoOptDefVal = defaultRuns
 	fs.BoolVar(&o.crashes, "crashes", false, "let the search also crash a node, which restarts empty")
 	fs.Var(flags.Int(&o.repeats, 1, 1, judge.MaxOperations), "repeat",
-		"make the same run up to this `number` of times; the first that is not valid ends them")
+		"repeat the run up to this `number` of times, and stop at the first run that is not valid")
 	fs.VarP(flags.Choice(&c.output, outputText, outputJSON, outputJUnit), "output", "o",
 		"output `format`: text, json or junit")
 
@@ -120,12 +122,13 @@ func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 		"longest `time` from the last request and fault to the final reads")
 
 	fs.Var(flags.New(&o.Concurrency, judge.Concurrency{}, "clients", judge.ParseConcurrency, judge.Concurrency.String),
-		"concurrency", "number of `clients`, or with n their number for each node, such as 2n")
+		"concurrency", "number of `clients`, like 4, or 2n for two per node")
 	fs.Var(durationFlag(&o.Timeout, time.Millisecond), "timeout", "`time` that a client waits for a reply")
 	fs.Var(durationFlag(&o.InitTimeout, time.Millisecond), "init-timeout",
 		"`time` that a node may take to start and answer init")
 	fs.Var(flags.Int(&o.firstValue, int(o.FirstValue), 0, judge.MaxFirstValue), "first-value",
-		"first `value` that clients submit; Maelstrom starts at 0, but small values cannot be followed")
+		"first `value` that clients submit\n"+
+			"Maelstrom starts at 0, but the judge cannot trace how values spread if they start below 100000")
 	fs.BoolVar(&o.QueuesClients, "queue-clients", o.QueuesClients,
 		"let requests wait behind messages in flight, as Maelstrom does; latencies then look shorter")
 }
@@ -143,12 +146,12 @@ func (o *judgeOptions) addLimitFlags(fs *pflag.FlagSet) {
 	l := &o.Limits
 	fs.Var(number(&l.MaxMessagesPerOp, 1e9, "a number of messages"), "max-messages-per-op",
 		"fail if the nodes send more than this `number` of messages per operation")
-	fs.Var(latency(&l.MaxLatency), "max-latency", "fail if a value takes longer than this `time` to become stable")
+	fs.Var(latency(&l.MaxLatency), "max-latency", "fail if reads still lack a value after this `time`")
 	fs.Var(latency(&l.MaxMedianLatency), "max-median-latency", "fail if the median latency is above this `time`")
 	fs.Var(number(&l.MinRate, judge.MaxOperations, "a number of operations per second"), "min-rate",
 		"fail if the clients reach fewer than this `number` of operations per second")
 	fs.Var(number(&l.MinAvailability, 1, "a fraction (such as 0.99 or 100%)"), "min-availability",
-		"fail if a smaller `fraction` of the operations succeeds than this, such as 100%")
+		"fail if less than this `fraction` of the operations succeeds, like 100%")
 }
 
 // optionalFlag returns a flag value whose variable is nil unless the flag is given.

@@ -72,9 +72,10 @@ func newJudgeTestCommand(c *cli) *cobra.Command {
 Judge a program with a command line of Maelstrom: write gossip judge in place of maelstrom. The flags have Maelstrom's
 units and defaults, and the report and the exit codes are those of gossip judge.
 
-Maelstrom's workloads kafka, txn-rw-register, txn-list-append and lin-kv are no gossip, and need Maelstrom itself.
-doc/guides/own-node.md has the command for each of the Gossip Glomers challenges 1 to 4, and doc/reference/judge.md the
-differences from Maelstrom.
+The workloads kafka, txn-rw-register, txn-list-append and lin-kv are not about gossip, and need Maelstrom itself.
+
+doc/guides/own-node.md has the command for each of the Gossip Glomers challenges 1 to 4. doc/reference/judge.md lists
+the differences from Maelstrom.
 
 ` + judgeExitStatus(),
 		Example: `  gossip judge test -w broadcast --bin ./node --node-count 5 \
@@ -143,12 +144,12 @@ func (m *maelstromTest) addMaelstromFlags(fs *pflag.FlagSet, topologies []string
 
 	fs.StringSliceVar(&m.nemesis, "nemesis", nil, "`kinds` of random faults: "+text.And(judge.NemesisKinds()))
 	fs.Var(seconds(&m.interval, 10), "nemesis-interval",
-		"mean `seconds` for which such a fault lasts, and until the next")
+		"mean length in `seconds` of a --nemesis fault, and of the gap between two faults")
 	fs.Var(optionalFlag(&m.availability, "fraction", readAvailability), "availability",
-		"`fraction` of the operations that must succeed, or total")
+		"`fraction` of the operations that must succeed; total means all")
 
 	fs.Var(flags.Int(&m.testCount, 1, 1, judge.MaxOperations), "test-count",
-		"`number` of runs, with consecutive seeds; the first that is not valid ends them")
+		"`number` of runs, with consecutive seeds; the test stops at the first run that is not valid")
 	fs.BoolVar(&m.echo.stderr, "log-stderr", false, "print the standard error of the nodes")
 	fs.BoolVar(&m.echo.sent, "log-net-send", false, "print each message that a node sends")
 	fs.BoolVar(&m.echo.received, "log-net-recv", false, "print each message that reaches a node or is dropped")

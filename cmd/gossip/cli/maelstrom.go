@@ -48,8 +48,8 @@ workloads are served with gossip messages, and g-counter and pn-counter with the
 The default TOPOLOGY is ` + maelstromTopology + `; see gossip help topologies. With the topology "given", the
 nodes use the topology that Maelstrom sends. Only the broadcast workload sends one.
 
-The linger parameter defaults to ` + maelstromLinger + ` for every protocol.
-doc/reference/judge.md has the command line for Maelstrom.
+The parameter linger, the time for which a node collects packets into one batch, defaults to
+` + maelstromLinger + ` for every protocol. doc/reference/judge.md has the command line for Maelstrom.
 
 ` + exitStatus(),
 		Example: `  maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 \

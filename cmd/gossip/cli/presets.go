@@ -33,11 +33,14 @@ List the presets, or print one as a scenario file. A preset has the topology, th
 the parameters of a real system. Its comments name the sources, mark our own choices, and say what it
 leaves out. You can save the file, edit it, and pass it to gossip simulate --scenario.
 
-To use a preset, pass --preset NAME to simulate, start-network, run, compare, judge, node or ui.
-Flags, TOPOLOGY and a scenario
-file override it, and each --param overrides one parameter. Settings of the preset that do not fit yours are left
-out: for example, its parameters apply only to its own protocol. If the network is too small for the preset's
-topology, the command adapts the topology and prints a note. A preset never sets the number of nodes.
+To use a preset, pass --preset NAME to simulate, start-network, run, compare, judge, node or ui. Your flags, TOPOLOGY
+and scenario file override the preset, and each --param overrides one parameter.
+
+Settings of the preset that do not fit yours are left out. For example, if you choose another protocol, the parameters
+of the preset's protocol do not apply.
+
+A preset never sets the number of nodes. If your network is too small for the preset's topology, the command adapts
+the topology and prints a note.
 
 ` + exitStatus(),
 		Example: `  gossip presets

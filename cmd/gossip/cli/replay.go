@@ -48,16 +48,16 @@ Replay a trace file written by gossip simulate --trace or gossip judge --trace. 
 in the web UI. With --plain, or if standard output is not a terminal, the command prints one line per event
 and a summary. With -o json, it prints the lines of the trace file unchanged.
 
-The trace of a judged program follows one value, and its summary says why nodes lack that value. --node also
-accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
+--from, --until and --node select the events to print, and imply --plain. The summary covers all events up to --until.
+The output is also plain text if --message is not 1, or if the trace has neither messages nor a membership.
 
---from, --until and --node select the events to print. The summary covers all events up to --until. These
-flags imply --plain, and so do a --message other than 1 and a trace with neither messages nor a membership.
+A trace from gossip judge follows one value that a client submitted, and its summary says why any nodes lack that
+value. --node then also accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
 
 A trace that was modified or truncated is reported as an error.
 
 ` + exitStatus(exitBusy),
-		Example: `  gossip simulate random 3 -n 64 --protocol rumor --trace run.jsonl
+		Example: `  gossip simulate random-regular 3 -n 64 --protocol rumor --trace run.jsonl
   gossip replay run.jsonl
   gossip replay run.jsonl --plain --node 7 --until 50ms
   gossip replay run.jsonl -o json`,

@@ -116,25 +116,30 @@ func reproduceHelp() string {
 	columns := entry("PAPER", "values published in the paper, or computed from its formulas") +
 		entry("EXPECTED", "replaces PAPER if any target is our own derivation; a note marks each of these") +
 		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table") +
-		entry("TARGET", "replaces these if each target has its own tolerance; KIND then says whether it is "+
-			"published, measured on the real library or on the real system, a formula, or from that reimplementation")
+		entry("TARGET", "used if each target has its own tolerance; the column KIND then gives its source: a "+
+			"publication, a measurement of the real library or system, a formula, or the independent implementation")
 
 	var b strings.Builder
 	fmt.Fprintf(&b, `
 Run experiments from the gossip literature in the simulator, and compare our results with target values.
-Without a TABLE, all experiments run. No running network is needed. The output of each experiment names its
-sources and the gossip simulate commands that repeat its runs.
+TABLE is the name of an experiment from --list; without one, all experiments run. No running network is needed.
+The output of each experiment names its sources and the gossip simulate commands that repeat its runs.
 
-The targets are in these columns:
+The title of the column with the targets says where they come from:
 
 %s
-All targets of sampling and hyparview are from that implementation.
+All targets of the experiments sampling and hyparview come from the independent implementation.
 
-The number in parentheses after a target is how far our result is above or below it, in combined standard
-errors. A result agrees if it is within %v standard errors (3 in swim), or within the tolerance or
-the bounds that the row gives. A result that misses the tolerance of a TARGET by at most %v of its standard
-errors has the verdict "too few runs". "exact" means that every single run matched the target, and "not judged"
-that the target is shown only for comparison. In a --plot, each dot is our result divided by its target.
+The number in parentheses after a target is how far our result is above or below it, in combined standard errors. A
+result agrees if it is within %v standard errors (3 in the experiment swim), or within the tolerance or the bounds
+that its row gives. There are three special verdicts:
+
+  exact               every single run matched the target
+  too few runs        the result misses the tolerance of a TARGET, but by at
+                      most %v of its standard errors
+  not judged          the target is shown only for comparison
+
+In a --plot, each dot is our result divided by its target.
 
 If a result differs for a known reason, a note explains why. Any other difference is marked with an
 exclamation mark, and the exit code is %d.

@@ -22,31 +22,37 @@ Run an experiment with real processes instead of the simulator. The command take
 simulate, including lists and ranges. Without -n or a scenario file, it starts 16 nodes. Each run starts a temporary
 network and stops it afterwards.
 
-gossip run FILE is short for gossip run --scenario FILE; see gossip help scenarios. A file that sets neither num-nodes
-nor a preset has 1000 nodes, as in gossip simulate. If the only argument names both a file and a topology, it means
-the file.
+gossip run FILE is short for gossip run --scenario FILE; see gossip help scenarios. If the file sets neither num-nodes
+nor a preset, the command starts 1000 nodes, as gossip simulate does. An argument that names both a file and a
+topology means the file.
 
-Nodes keep no spare copies of new messages, as in the simulator.
+The default latency is 5ms..20ms, as in the simulator. When many nodes share a few CPU cores, the measured times are
+meaningful only if the latency outweighs the CPU time. As in the simulator, a node does not leave a spare copy of a
+new message with a peer.
 
-The metrics are defined as in gossip simulate. A note says if one of --metrics is not measured here. With a
-membership in which every node knows all members, such as swim, a run waits until all nodes have declared the crashed
-ones dead.
+HOW A RUN ENDS
 
-With --per, a metric that real nodes cannot give is refused, and the default columns and --metrics all leave it out.
-With --per time, coverage and residue are exact, because nodes record when they get a message; they are refused if
-nodes crash or restart during the run. For estimates, test errors, view_accuracy, traffic and the metrics of protocols,
-the nodes are polled. The rows are then at least 100ms apart, or one cycle for learning. A row has no value if the nodes
-were too slow to answer.
+If every node knows all members, as with --membership swim, a run waits until all nodes have declared the crashed ones
+dead. A run of --protocol learning lasts for 100 cycles, unless you give --until. With --param interval=100ms, these
+cycles take 10 seconds.
 
-When many nodes share a few CPU cores, the measured times are meaningful only if link latency outweighs CPU
-time. The default latency is 5ms..20ms, as in the simulator.
+A run does not count if a node exits or is suspended without a --fault, or if the machine freezes for 3 seconds. The
+command then reports the finished runs, and fails with the cause.
 
-If a node ends or is suspended without a --fault, or the machine is frozen for 3 seconds, that run does not count.
-The command then reports the finished runs, and fails with the cause.
+DIFFERENCES FROM THE SIMULATOR
 
-The flags of gossip simulate that are not listed here work only in the simulator, and are refused.
-Aggregation protocols cannot be combined with --fault. A run of protocol learning lasts until --until, by default for
-100 cycles; --param interval=100ms makes these take 10 seconds.
+Flags of gossip simulate that are not listed below are refused. Aggregation protocols cannot be combined with --fault.
+
+The metrics have the same definitions, but real nodes cannot measure all of them. If --metrics names such a metric, a
+note says so. With --per, naming one is an error, and the default columns and --metrics all leave it out.
+
+--per time gets its values in two ways:
+
+  - Coverage and residue are exact, because nodes record when they get a
+    message. They are refused if nodes crash or restart during the run.
+  - Estimates, test errors, view_accuracy, traffic and the metrics of protocols
+    come from polling the nodes. Rows are then at least 100ms apart, or one
+    cycle for learning. A row has no value if the nodes answered too slowly.
 
 ` + exitStatus(exitTimedOut, exitInconclusive, exitBusy),
 		Example: `  gossip run circular -n 8 --protocol flood,dedup
@@ -74,6 +80,7 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
+	settings.MarkEveryday(cmd.Flags(), "output")
 
 	c.checks[cmd] = func(ctx context.Context, args []string) error {
 		if err := opts.readForRun(ctx, c, args); err != nil {

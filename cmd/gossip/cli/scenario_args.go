@@ -44,8 +44,8 @@ func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 
 func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	cmd.Flags().Var(flags.Text(&a.file, "", fileNoun), "scenario",
-		"read the settings from a TOML `file`, or from the JSON of earlier results; flags override it; "+
-			"see gossip help scenarios")
+		"read the settings from a TOML `file`; see gossip help scenarios\n"+
+			"the JSON of earlier results works too; flags override the file")
 	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 

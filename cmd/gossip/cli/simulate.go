@@ -30,33 +30,68 @@ func newSimulateCommand(c *cli) *cobra.Command {
 		Use:   "simulate [TOPOLOGY [PARAM]]",
 		Short: "Simulate a network of any size and report metrics",
 		Long: `
-Simulate a gossip network several times, and print means with 95% confidence intervals. TOPOLOGY is
-random-regular by default; gossip help topologies lists the others. To compare values of a setting, give it a list
-(100,1000) or a range (1..5, or 0..50%:10% with a step).
+Simulate a gossip network several times, and print the mean of each metric with its 95% confidence interval. TOPOLOGY
+is random-regular by default; gossip help topologies lists the others.
 
-The simulator runs the same protocol code as real nodes, in virtual time. gossip help simulate-metrics defines the
-metrics.
+To compare values of a setting, give it a list (100,1000) or a range (1..5, or 0..50%:10% with a step). --synchronous
+simulates rounds, as most papers do. -o prints the results as json, csv, latex or markdown.
 
-The default topology gives each node up to 3 peers. If a protocol is designed for more peers, the default has that many.
-With --synchronous, it is the complete graph (full).
+[details]
+The simulator runs the same protocol code as real nodes, in virtual time.
 
---preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
+The default topology gives each node up to 3 peers, or more if the protocol is designed for more. With --synchronous,
+the default is the complete graph (full). --preset NAME chooses the topology, protocol and parameters of a real
+system; see gossip presets.
 
-In a sweep, each combination of values is a point, and gets one row in the table or one point in the --plot.
-This works for TOPOLOGY, PARAM, and all topology, protocol, workload and network flags that take a value.
-The exceptions are --write, --values, --label, --zone-sizes, and the flags that name a file or say how to read it.
-Each number in a --fault can be swept too, as in 'crash 0..50%:10%'. See gossip help scenarios for
-more on sweeps and for scenario files.
+SWEEPS
 
-Without --metrics, the text has the metrics that fit the settings: detection times and false positives for a membership
-with a crash, agreement for writes, the estimate and its convergence for aggregation, and otherwise coverage and
-delivery times. A sweep shows as many of them as fit 80 columns. --metrics all shows every metric, every parameter and
-the deliveries at each hop. A letter after a value refers to a line below the table. The text shows the two most
-important notes, and JSON has all.
+A command with lists or ranges is a sweep. Each combination of values is called a point, and gets one row in the table
+or one point in the --plot.
 
---per gives a row to each time, message, node or run, and --metrics or --metric chooses the columns. Times and messages
-have means over the runs, and traffic over time is a rate. A long table shows only some times or messages, or the
-distribution over the nodes or runs. JSON and CSV have all rows.
+You can sweep TOPOLOGY, PARAM, each number in a --fault, and the topology, protocol, network and workload flags that
+take a value. The exceptions are --write, --values, --label, --zone-sizes, and the flags that name a file or say how
+to read it. gossip help scenarios has more on sweeps and on scenario files.
+
+--baseline adds a table of differences. This command shows how dedup differs from flood at each loss rate:
+
+  gossip simulate --protocol flood,dedup --loss 0,10% --baseline protocol=flood
+
+The differences are taken between runs with the same seed. One that is not significant is marked n.s.
+
+RESULTS
+
+gossip help simulate-metrics defines the metrics. Without --metrics, the table has those that fit what you simulate:
+
+  messages                   coverage and delivery times
+  a membership with a crash  detection times and false positives
+  writes                     agreement on the shared state
+  aggregation                the estimate and its convergence
+
+A sweep shows as many of these as fit 80 columns. --metrics all shows every metric, every parameter and the deliveries
+at each hop.
+
+A letter after a value refers to a footnote below the table. Text output has only the two most important notes on a
+simulation; JSON has all of them.
+
+--per prints one row for each time, message, node or run, and --metrics or --metric chooses the columns. The row of a
+time or a message has the means over all runs. With --per time, traffic is shown as a rate. If the table would be
+long, text output shows only some of the times or messages, or the distribution over the nodes or runs. JSON and CSV
+have all rows.
+
+MEASURING SOME NODES
+
+With --among, the metrics count only the deliveries and traffic at the chosen nodes, and the suspicions and false
+alarms about them. It takes one of these:
+
+  3,7,10..20   these nodes
+  10%          a random tenth of the nodes
+  '10% hubs'   the tenth of the nodes with the most peers
+  affected     the nodes that a --fault names
+  unaffected   the nodes that no --fault names
+  reachable    in the topology dial, the nodes that accept links
+  unreachable  in the topology dial, the other nodes
+
+The metrics of the shared state and of the graph, except degree, still cover the whole network.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate power-law -n 10000 --protocol flood,rumor
@@ -90,6 +125,7 @@ distribution over the nodes or runs. JSON and CSV have all rows.
 
 	opts.addFlags(cmd, settings.Simulate)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
+	settings.MarkEveryday(cmd.Flags(), "ui")
 	opts.webUI.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
 	explainRefusals(cmd, settings.Simulate)
@@ -118,7 +154,6 @@ distribution over the nodes or runs. JSON and CSV have all rows.
 func (c *cli) addTableFormats(cmd *cobra.Command) {
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV, outputLaTeX, outputMarkdown),
 		"output", "o", "output format: text, json, csv, latex or markdown")
-	settings.MarkEveryday(cmd.Flags(), "output")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("text", "json", "csv", "latex", "markdown")})
 }
 
@@ -140,21 +175,23 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	o.figureStyle.addFlags(fs)
 	o.figureStyle.addCurveFlags(fs)
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
-		"write a plot to `file` (.svg, .png or .pdf), or its points (.csv); --metrics, --per and "+
-			"--against choose what it shows")
-	settings.MarkEveryday(fs, "plot")
+		"write a plot to `file` (.svg, .png or .pdf)\n"+
+			"a .csv file gets the plotted points; --metrics, --per and --against choose what the plot shows")
+	settings.MarkEveryday(fs, "scenario", "plot")
 
 	charts := []string{report.SweepChart, report.CoverageChart, report.TimelineChart}
 	fs.Var(flags.Choice(&o.Chart, charts...), "chart",
-		"`kind` of --plot without --per and --against: sweep (a metric against the first swept number), cdf (the "+
-			"distribution of delivery times) or timeline (suspected and dead members; with --runs 1, a row for each) "+
-			"(default: what fits the runs)")
+		"`kind` of plot: sweep, cdf or timeline (default: what fits the runs)\n"+
+			"sweep shows a metric against the first swept number; cdf shows the distribution of delivery times; "+
+			"timeline shows suspected and dead members, each in its own row with --runs 1; the flag is for plots "+
+			"without --per and --against")
 	o.Chart = "" // flags.Choice has made the first kind the default, but the default depends on the runs
 	fs.Lookup("chart").DefValue = ""
 
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
-		"`name` of the only metric that --plot shows: against a swept number, or else over time; see also --per and "+
-			"--against (default: all of --metrics, or what fits the runs)")
+		"`name` of the one metric to plot, whereas --metrics chooses those to print (default: all of --metrics, or "+
+			"what fits the runs)\n"+
+			"the x axis is a swept number if there is one, and otherwise time; --per and --against change it")
 
 	registerCompletions(cmd, map[string]completer{
 		"trace":       completeFiles(),

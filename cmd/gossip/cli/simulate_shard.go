@@ -11,8 +11,8 @@ import (
 )
 
 func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
-	const shardUsage = "split the runs into N shards, run only shard I of N, and print it as JSON for " +
-		"--merge; write it as `I/N`, like 3/40; needs --seed"
+	const shardUsage = "run only part I of N of the runs, written as `I/N`, like 3/40, and print it as JSON for " +
+		"--merge; needs --seed"
 	cmd.Flags().Func("shard", shardUsage, func(text string) (err error) {
 		o.shard, err = experiment.ParseShard(text)
 		return err

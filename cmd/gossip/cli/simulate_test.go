@@ -382,3 +382,10 @@ func parseCSV(t *testing.T, text string) []map[string]string {
 	}
 	return rows
 }
+
+func TestShortHelpOfSimulateListsUIAndScenario(t *testing.T) {
+	t.Parallel()
+	_, help, _ := execute(t, "simulate", "--help")
+	assert.Contains(t, help, "\n      --ui ")
+	assert.Contains(t, help, "\n      --scenario file ")
+}

@@ -33,19 +33,24 @@ random-regular with up to 3 peers per node. These are the main kinds; gossip hel
 [details]
 The command returns when every node responds and is linked to its peers. If the start fails, no process is left running.
 
-If a protocol is designed for more than 3 peers, the default topology has that many.
---preset NAME chooses the topology, protocol and parameters of a real system; see gossip presets.
---scenario FILE starts the network that gossip simulate simulates with the same file, without its workload.
-If the file sets no latency or number of nodes, the defaults of this command apply, and a note names them.
+If the protocol is designed for more than 3 peers, the default topology has that many. --preset NAME chooses the
+topology, protocol and parameters of a real system; see gossip presets.
+
+--scenario FILE starts the network that a scenario file describes, but does not run the file's workload, such as its
+messages. If the file sets no latency or number of nodes, the defaults of start-network apply, and a note names them.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.
 
-A network started with --durable keeps its messages and shared state on disk, and --resume restarts it with
-that data after a stop or a reboot. A new network with the same name sets the saved one aside as NAME-previous.
+With --durable, the nodes keep their messages and shared state on disk. After a stop or a reboot, --resume restarts
+the network with that data. If you start a new network with the same name instead, the saved one is renamed to
+NAME-previous.
 
---resume can raise --store-limit, and change --retain and --grace. Other settings must be omitted or unchanged. If
-nothing is saved, --resume with a topology or --durable starts a durable network, so one command line suits a service.
+With --resume, you can raise --store-limit, and change --retain and --grace. Other settings must be omitted or
+unchanged.
+
+If no network is saved yet, --resume starts a new durable one, provided that you also give a topology or --durable. A
+system service can therefore use the same command for its first start and for every restart.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
