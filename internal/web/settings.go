@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"strings"
 
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/flags"
 	"gossip/internal/study/scenario"
 	"gossip/internal/web/form"
 )
@@ -55,14 +55,14 @@ func (o Options) changeSettings(r *http.Request) (changedSettings, error) {
 }
 
 // listFlags returns the name, the usage and the default of each setting, for the dialog "All settings".
-func listFlags(*http.Request) (flags []map[string]string, _ error) {
+func listFlags(*http.Request) (list []map[string]string, _ error) {
 	scenario.Simulation().FlagSet.VisitAll(func(f *pflag.Flag) {
 		if f.Hidden {
 			return
 		}
 		_, usage := pflag.UnquoteUsage(f)
-		usage = strings.ReplaceAll(usage, "\n", "; ") // the details follow the first line, as in gossip help
-		flags = append(flags, map[string]string{"name": f.Name, "usage": usage, "value": f.DefValue})
+		usage = flags.FullUsage(usage)
+		list = append(list, map[string]string{"name": f.Name, "usage": usage, "value": f.DefValue})
 	})
-	return flags, nil
+	return list, nil
 }

@@ -16,7 +16,7 @@ func readAdvisedTopology(name string) (string, error) {
 	if kind, _ := topology.Lookup(name); kind.Name == topology.Random || kind.Name == topology.Full {
 		return kind.Name, nil
 	}
-	return "", errors.New("it must be random or full, because the formulas of the protocols hold only for these")
+	return "", errors.New("it must be random-regular or full, because the formulas of the protocols hold only for these")
 }
 
 // setAdvisedTopology passes the arguments TOPOLOGY [PARAM] to the flags that advice on a protocol has for them.
@@ -52,5 +52,5 @@ func completeAdvisedTopology(_ *cobra.Command, args []string, _ string) ([]cobra
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return []cobra.Completion{topology.Random, topology.Full}, cobra.ShellCompDirectiveNoFileComp
+	return []cobra.Completion{topology.UsualName(topology.Random), topology.Full}, cobra.ShellCompDirectiveNoFileComp
 }

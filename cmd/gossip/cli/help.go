@@ -6,6 +6,7 @@ import (
 
 	"gossip/cmd/gossip/internal/suggest"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/measure"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
@@ -89,8 +90,8 @@ func newHelpResult(cmd *cobra.Command) helpResult {
 }
 
 // addFlags adds the visible flags of a set to the result.
-func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
-	flags.VisitAll(func(f *pflag.Flag) {
+func (r *helpResult) addFlags(set *pflag.FlagSet, shared bool) {
+	set.VisitAll(func(f *pflag.Flag) {
 		if f.Hidden {
 			return
 		}
@@ -104,7 +105,7 @@ func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
 			Shorthand: f.Shorthand,
 			Value:     value,
 			Default:   f.DefValue,
-			Doc:       fullUsage(doc),
+			Doc:       flags.FullUsage(doc),
 			Shared:    shared,
 		})
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
 
@@ -53,9 +54,9 @@ func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 	}
 	local := cmd.LocalFlags()
 	for _, group := range groups {
-		writeFlags(out, group.title, local, group.resolve(local, listed), fullUsage)
+		writeFlags(out, group.title, local, group.resolve(local, listed), flags.FullUsage)
 	}
-	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()), fullUsage)
+	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()), flags.FullUsage)
 }
 
 // resolve returns the names of the group's flags, with "*" or an empty list replaced by flags of the set. listed
@@ -77,15 +78,6 @@ func (g flagGroup) resolve(set *pflag.FlagSet, listed []string) []string {
 	})
 	return slices.Replace(names, star, star+1, inSection...)
 }
-
-// shortUsage returns the first line of a flag's usage, which gives the common case. The other lines have the details.
-func shortUsage(usage string) string {
-	first, _, _ := strings.Cut(usage, "\n")
-	return first
-}
-
-// fullUsage returns all lines of a flag's usage as one text.
-func fullUsage(usage string) string { return strings.ReplaceAll(usage, "\n", "; ") }
 
 // writeFlags lists the named flags under a title. It skips names that the set lacks, and writes nothing if no visible
 // flag remains.

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 )
 
@@ -54,7 +55,7 @@ func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
 	fmt.Fprintf(out, "%s\n\nUsage:\n  %s\n\nExamples:\n%s\n", intro, cmd.UseLine(), cmd.Example)
 
 	everyday, others := splitFlags(cmd)
-	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday, shortUsage)
+	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday, flags.ShortUsage)
 	more := "global flags"
 	if len(others) > 0 {
 		more = text.Count(len(others), "more flag")

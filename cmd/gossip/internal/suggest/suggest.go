@@ -81,19 +81,29 @@ type rule func(refusal) []candidate
 
 // rulesFor returns the rules that apply to a refusal, the most specific first.
 func rulesFor(r refusal) []rule {
-	switch {
-	case !r.Cmd.HasParent():
+	if !r.Cmd.HasParent() {
 		return []rule{joinCommand, applyTable, dropVerb, dropObject, faultAsCommand, nameAsCommand, respellCommand}
-	case r.unknownFlag() >= 0:
+	}
+
+	if r.unknownFlag() >= 0 {
 		return []rule{
-			addDash, applyTable, redirectOutput, valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag,
-			commandAsFlag, useSimulator, omitFlag, respellFlag, joinCommand,
+			addDash, applyTable, redirectOutput,
+			// The flag is the name of something else.
+			valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag, commandAsFlag,
+			// The flag belongs to another command, or is misspelled.
+			useSimulator, omitFlag, respellFlag, joinCommand,
 		}
 	}
+
 	return []rule{
-		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments, respellFault,
-		respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams, addOwnerOfParam,
-		followHint, respellName, commandAsFlag, useSimulator, omitFlag,
+		// The words are grouped wrongly, or the table knows them.
+		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments,
+		// A value is written in another way, or stands in the wrong place.
+		respellFault, respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams,
+		// A flag is missing, or a name is misspelled.
+		addOwnerOfParam, followHint, respellName,
+		// The command refuses a flag.
+		commandAsFlag, useSimulator, omitFlag,
 	}
 }
 

@@ -42,7 +42,7 @@ export class FlagTable {
    */
   async open(settings) {
     this.flags ??= await this.page.ask('/flags');
-    const topology = { name: 'topology', usage: 'kind and parameter, like random 3, or file PATH', value: '' };
+    const topology = { name: 'topology', usage: 'kind and parameter, like random-regular 3, or file PATH', value: '' };
     const processes = { name: 'processes', usage: 'run real processes, not the simulator', value: 'false' };
     const shown = [topology, ...this.flags, ...catalog.isSite ? [] : [processes]]
       .filter((flag) => !hidden.includes(flag.name));
