@@ -95,5 +95,5 @@ func omitFlag(r refusal) []candidate {
 	if KindOf(r.Items[i].Value) == Topology { // the flag is a switch
 		line = r.AsSwitch(i)
 	}
-	return []candidate{{Line: line.Remove(i), reason: hint}}
+	return []candidate{{Line: line.Remove(i), omitted: []string{r.Items[i].Flag}}}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/lazyre"
 	"gossip/internal/model/fault"
 )
 
@@ -49,19 +50,45 @@ func respellFault(r refusal) (candidates []candidate) {
 	}
 
 	for _, i := range r.blamed() {
-		item := r.Items[i]
-		if item.Name != "fault" {
-			continue
-		}
-
-		if corrected, ok := correctFault(item.Value); ok && corrected != item.Value {
-			candidates = append(candidates, candidate{Line: r.WithValue(i, corrected)})
-		} else if words := strings.Fields(item.Value); len(words) == 2 {
-			line := r.Replace(i, cmdline.Flag("--"+words[0], words[1]))
-			candidates = append(candidates, candidate{Line: line, reason: "that is a flag here, and not a fault"})
+		if r.Items[i].Name == "fault" {
+			candidates = append(candidates, respellFaultFlag(r, i)...)
 		}
 	}
 	return candidates
+}
+
+var (
+	// secondFault matches what separates two faults, and the first letter of the second one.
+	secondFault = lazyre.New(`(?:[,;] *(?:then )?| (?:and )?then | and )([a-z])`)
+	roundWord   = lazyre.New(` rounds?\b`)
+)
+
+// respellFaultFlag corrects item i, which is a --fault.
+func respellFaultFlag(r refusal, i int) []candidate {
+	typed := r.Items[i].Value
+	if corrected, ok := correctFault(typed); ok && corrected != typed {
+		return lines(r.WithValue(i, corrected))
+	}
+
+	if at := secondFault().FindStringSubmatchIndex(typed); at != nil {
+		first := cmdline.Flag("--fault", typed[:at[0]])
+		second := cmdline.Flag("--fault", typed[at[2]:])
+		return []candidate{{Line: r.Replace(i, first, second), reason: "each fault needs its own --fault"}}
+	}
+
+	if roundWord().MatchString(typed) {
+		line := r.WithValue(i, roundWord().ReplaceAllString(typed, ""))
+		if !r.Has("synchronous") {
+			line = line.Append(cmdline.Switch("--synchronous"))
+		}
+		return []candidate{{Line: line, reason: "with --synchronous, times are numbers of rounds"}}
+	}
+
+	if words := strings.Fields(typed); len(words) == 2 {
+		line := r.Replace(i, cmdline.Flag("--"+words[0], words[1]))
+		return []candidate{{Line: line, reason: words[0] + " is set by a flag here, and is not a fault"}}
+	}
+	return nil
 }
 
 // correctFault is fault.Suggest, for a text that may also have times such as "3 seconds".

@@ -1,9 +1,11 @@
 package suggest
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -11,6 +13,7 @@ import (
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/text"
+	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
 
@@ -104,13 +107,18 @@ func redirectOutput(r refusal) []candidate {
 		item := r.Items[i]
 		format := formats[filepath.Ext(item.Value)]
 		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
-		if format != "" && namesOutput {
-			return []candidate{{
-				Line:   r.Remove(i).WithFlag("output", format),
-				reason: "-o chooses the format, and the shell writes the file",
-				suffix: " > " + text.ShellWord(item.Value),
-			}}
+		if format == "" || !namesOutput {
+			continue
 		}
+
+		path, reason := item.Value, "-o chooses the format, and the shell writes the file"
+		if !slices.Contains(offeredValues(r.Cmd, "output"), format) {
+			reason = r.Cmd.Name() + " cannot print " + format + ", but it prints JSON"
+			format = "json"
+			path = strings.TrimSuffix(path, filepath.Ext(path)) + ".json"
+		}
+		line := r.Remove(i).WithFlag("output", format)
+		return []candidate{{Line: line, reason: reason, suffix: " > " + text.ShellWord(path)}}
 	}
 	return nil
 }
@@ -140,4 +148,43 @@ func commandAsFlag(r refusal) []candidate {
 		}
 	}
 	return []candidate{{Line: start.Remove(i), suffix: " && " + second.String()}}
+}
+
+// jitterAsFlag turns --latency 50ms --jitter 10ms into a range of latencies.
+func jitterAsFlag(r refusal) []candidate {
+	i := r.unknownFlag()
+	if r.Items[i].Name != "jitter" || !r.Has("latency") {
+		return nil
+	}
+
+	jitter, jitterErr := time.ParseDuration(r.Items[i].Value)
+	mean, meanErr := time.ParseDuration(r.Items[r.Index("latency")].Value)
+	if jitterErr != nil || meanErr != nil {
+		return nil
+	}
+	return lines(r.Remove(i).WithFlag("latency", fmt.Sprintf("%v..%v", mean-jitter, mean+jitter)))
+}
+
+// omitUnknownFlag leaves out a long flag that means nothing here, so that it does not hide the other corrections.
+func omitUnknownFlag(r refusal) []candidate {
+	i := r.unknownFlag()
+	item := r.Items[i]
+
+	// A command that ends nodes might do more without the flag than the user wants.
+	isRisky := slices.Contains([]string{"stop-network", "remove-node", "restart-node", "fault"}, r.Cmd.Name())
+	isKnownElsewhere := catalog.ProtocolsWith(item.Name) != nil && r.accepts("param")
+	if isRisky || isKnownElsewhere || !strings.HasPrefix(item.Flag, "--") {
+		return nil
+	}
+
+	// The next word is the value of the flag, unless it may be an argument that the command still lacks.
+	line := r.Remove(i)
+	var arguments []string
+	for _, j := range line.Arguments() {
+		arguments = append(arguments, line.Items[j].Value)
+	}
+	if r.Cmd.ValidateArgs(arguments) != nil || KindOf(item.Value) == Topology {
+		line = r.AsSwitch(i).Remove(i)
+	}
+	return []candidate{{Line: line, omitted: []string{item.Flag}}}
 }

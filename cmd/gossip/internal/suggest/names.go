@@ -185,3 +185,21 @@ func similar(word string, names []string) []string {
 }
 
 func singular(word string) string { return strings.TrimSuffix(word, "s") }
+
+// replaceSynonym corrects a value that has another name here.
+func replaceSynonym(r refusal) []candidate {
+	for _, i := range r.blamed() {
+		item := r.Items[i]
+		value := item.Value
+		for _, row := range valueSynonyms()[item.Name] {
+			for synonym := range strings.SplitSeq(row.typed, "|") {
+				value = replacePart(value, synonym, row.meant)
+			}
+		}
+
+		if value != item.Value {
+			return lines(r.WithValue(i, value))
+		}
+	}
+	return nil
+}

@@ -63,19 +63,23 @@ func (v variables) match(word, typed string) bool {
 	switch word {
 	case "$N":
 		return numbers().MatchString(typed)
-	case "$NODE":
-		return numbers().MatchString(typed) || prefixedNode().MatchString(typed)
+	case "$NODE", "$NODES":
+		return looksLikeNode(typed)
 	case "$TIME":
 		_, err := time.ParseDuration(typed)
 		return err == nil
 	case "$TEXT":
-		return !numbers().MatchString(typed)
+		return !numbers().MatchString(typed) && typed != "all"
 	case "$FILE":
 		return fileName().MatchString(typed)
 	case "$IMAGE":
 		return imageName().MatchString(typed)
 	}
 	return true
+}
+
+func looksLikeNode(word string) bool {
+	return numbers().MatchString(word) || prefixedNode().MatchString(word)
 }
 
 func (v variables) expand(word string) string {
@@ -116,6 +120,16 @@ func (p pattern) cut(r refusal, values variables) (rest cmdline.Line, ok bool) {
 			return rest, false
 		}
 		rest = rest.Remove(typed[0])
+
+		// $NODES joins all further nodes into one list.
+		for word == "$NODES" && len(rest.Items) > typed[0] {
+			next := rest.Items[typed[0]]
+			if !next.IsArgument() || !looksLikeNode(next.Value) {
+				break
+			}
+			values[word] += "," + next.Value
+			rest = rest.Remove(typed[0])
+		}
 	}
 
 	hasMore := len(rest.Arguments()) > 0 || len(rest.Rest) > 0

@@ -2,19 +2,19 @@ package suggest
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/text"
 )
 
 // These limits bound the search, and the length of a hint.
 const (
 	maxChecks      = 200
-	maxCorrections = 8 // in one line
+	maxCorrections = 10 // in one line
 	maxCommands    = 3
 )
 
@@ -31,6 +31,7 @@ type Program struct {
 // A Suggestion has the command lines that the user may have meant.
 type Suggestion struct {
 	Reason   string   // what the user needs to know about the correction; may be empty
+	Omitted  []string // the user's flags that the commands lack
 	Commands []string // quoted for a shell; empty if no correction was found
 }
 
@@ -48,6 +49,9 @@ func (s Suggestion) AddTo(hint string) string {
 	if s.Reason != "" || advisesOtherwise {
 		hint = s.Reason
 	}
+	if len(s.Omitted) > 0 {
+		hint += "\nthis works, but leaves out " + text.And(s.Omitted) + ":"
+	}
 	return strings.TrimSpace(hint + "\n" + commands)
 }
 
@@ -58,22 +62,23 @@ func (p Program) For(words []string, err error) Suggestion {
 	}
 
 	line := p.Parse(words)
-	s := search{Program: p, seen: map[string]bool{line.String(): true}}
-	return s.correct(refusal{Line: line, err: err}, maxCorrections)
-}
 
-// A refusal is a command line with the error that it has caused.
-type refusal struct {
-	cmdline.Line
-	err           error
-	takesTopology bool
+	// Leave out a flag only if the line cannot be corrected with it.
+	for _, omissible := range [][]cmdline.Item{nil, line.Items} {
+		s := search{Program: p, seen: map[string]bool{line.String(): true}, omissible: omissible}
+		if found := s.correct(refusal{Line: line, err: err}, maxCorrections); len(found.Commands) > 0 {
+			return found
+		}
+	}
+	return Suggestion{}
 }
 
 // A candidate is a command line in which one mistake may be corrected.
 type candidate struct {
 	cmdline.Line
-	reason string // see Suggestion.Reason
-	suffix string // a redirection or a second command that follows the line; may be empty
+	reason  string   // see Suggestion.Reason
+	omitted []string // the flags that the line lacks
+	suffix  string   // a redirection or a second command that follows the line; may be empty
 }
 
 // A rule returns the candidates for one kind of mistake, the most likely first.
@@ -89,7 +94,7 @@ func rulesFor(r refusal) []rule {
 		return []rule{
 			addDash, applyTable, redirectOutput,
 			// The flag is the name of something else.
-			valueAsFlag, faultAsFlag, topologyParamAsFlag, paramAsFlag, commandAsFlag,
+			valueAsFlag, faultAsFlag, jitterAsFlag, topologyParamAsFlag, paramAsFlag, commandAsFlag,
 			// The flag belongs to another command, or is misspelled.
 			useSimulator, omitFlag, respellFlag, joinCommand,
 		}
@@ -101,7 +106,7 @@ func rulesFor(r refusal) []rule {
 		// A value is written in another way, or stands in the wrong place.
 		respellFault, respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams,
 		// A flag is missing, or a name is misspelled.
-		addOwnerOfParam, followHint, respellName,
+		addOwnerOfParam, replaceSynonym, followHint, respellName,
 		// The command refuses a flag.
 		commandAsFlag, useSimulator, omitFlag,
 	}
@@ -110,7 +115,8 @@ func rulesFor(r refusal) []rule {
 // search is a depth-first search for a line that the program accepts.
 type search struct {
 	Program
-	seen map[string]bool // the lines that were checked
+	seen      map[string]bool // the lines that were checked
+	omissible []cmdline.Item  // the items that may be left out if they are unknown flags
 }
 
 // correct returns the accepted lines of the first rule that leads to any, with at most depth corrections.
@@ -120,7 +126,14 @@ func (s *search) correct(r refusal, depth int) Suggestion {
 	}
 
 	r.takesTopology = s.TakesTopology(r.Cmd)
-	for _, rule := range rulesFor(r) {
+	rules := rulesFor(r)
+	i := r.unknownFlag()
+	isSameFlag := func(item cmdline.Item) bool { return item.Flag == r.Items[i].Flag }
+	if i >= 0 && r.Cmd.HasParent() && slices.ContainsFunc(s.omissible, isSameFlag) {
+		rules = append(rules, omitUnknownFlag)
+	}
+
+	for _, rule := range rules {
 		if found := s.try(rule(r), r, depth); len(found.Commands) > 0 {
 			return found
 		}
@@ -145,6 +158,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 		case err == nil:
 			found.Commands = append(found.Commands, c.String()+c.suffix)
 			found.Reason = cmp.Or(found.Reason, c.reason)
+			found.Omitted = c.omitted
 		case err.Error() != before.err.Error() || c.Cmd != before.Cmd:
 			improved = append(improved, c)
 			errs = append(errs, err)
@@ -158,51 +172,12 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 
 		found = s.correct(refusal{Line: c.Line, err: errs[i]}, depth-1)
 		found.Reason = cmp.Or(found.Reason, c.reason)
+		found.Omitted = slices.Concat(c.omitted, found.Omitted)
 		for j := range found.Commands {
 			found.Commands[j] += c.suffix
 		}
 	}
 	return found
-}
-
-// unknownFlag returns the index of the unknown flag that the error is about, or -1.
-func (r refusal) unknownFlag() int {
-	return slices.IndexFunc(r.Items, func(item cmdline.Item) bool { return item.IsUnknown && r.mentions(item.Flag) })
-}
-
-// blames reports whether the error is about an item. Rules leave the other items as the user has typed them.
-func (r refusal) blames(item cmdline.Item) bool {
-	if item.IsUnknown {
-		return r.mentions(item.Flag)
-	}
-	if !item.IsArgument() && r.mentions("--"+item.Name) {
-		return true
-	}
-	return slices.ContainsFunc(partsOf(item.Value), r.mentions)
-}
-
-// blamed returns the indexes of the items that the error is about.
-func (r refusal) blamed() (indexes []int) {
-	for i, item := range r.Items {
-		if r.blames(item) {
-			indexes = append(indexes, i)
-		}
-	}
-	return indexes
-}
-
-// mentions reports whether the text of the error has a word.
-func (r refusal) mentions(word string) bool {
-	const boundary = `[^\w-]`
-	pattern := "(?i)" + boundary + regexp.QuoteMeta(word) + boundary
-	isFound, _ := regexp.MatchString(pattern, " "+r.err.Error()+" ") // a word with invalid UTF-8 is not found
-	return isFound
-}
-
-// accepts reports whether the command of the line has a flag that its help lists.
-func (r refusal) accepts(name string) bool {
-	flag := r.Cmd.Flag(name)
-	return flag != nil && !flag.Hidden
 }
 
 // lines returns candidates that need no reason.

@@ -46,10 +46,11 @@ func commandRows() []row {
 		{typed: "web|browser|gui|page|webui|web-ui|dashboard|serve|open|demo", meant: "ui"},
 		{typed: "lesson|lessons|tutorial", meant: "ui --lesson"},
 
-		{typed: "kill|stop-node|stop-network $NODE", meant: "fault 'crash $NODE'", reason: crashOrRemove},
-		{typed: "kill|stop-node|stop-network|rm|remove|delete-node|force-leave $NODE", meant: "remove-node $NODE"},
+		{typed: "kill|stop-node|stop-network $NODES", meant: "fault 'crash $NODES'", reason: crashOrRemove},
+		{typed: "kill|stop-node|stop-network|rm|remove|delete-node|force-leave $NODES", meant: "remove-node $NODES"},
 		{typed: "rm .", meant: "remove-node"},
-		{typed: "revive|recover|restore|start-node $NODE", meant: "restart-node $NODE"},
+		{typed: "restart-node . --topology $A", meant: "restructure-network $A"},
+		{typed: "revive|recover|restore|start-node $NODES", meant: "restart-node $NODES"},
 		{typed: "join|new-node|create-node .", meant: "add-node"},
 		{typed: "link|add-peer|add-link|add-edge", meant: "connect"},
 		{typed: "unlink|remove-peer|remove-link|remove-edge", meant: "disconnect"},
@@ -64,7 +65,7 @@ func commandRows() []row {
 		{typed: "fault packet loss $A .", meant: "* --loss $A"},
 		{typed: "fault list|ls|show|status", meant: "faults"},
 		{typed: "fault --list", meant: "faults"},
-		{typed: "unpause|resume $NODE .", meant: "heal"},
+		{typed: "unpause|resume $NODES .", meant: "heal"},
 		{typed: "fault heal", meant: "heal"},
 		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all"},
 		{typed: "fault|faults --clear|--heal|--reset", meant: "heal all"},
@@ -124,7 +125,7 @@ func argumentRows() []row {
 		{typed: "get-messages . --all", meant: "* 1", reason: oneNode},
 		{typed: "get-messages $A --follow|--watch|-f", meant: "watch --messages"},
 		{typed: "list-peers .", meant: "list-nodes", reason: allPeers},
-		{typed: "list-peers $A $NODE .", meant: "list-nodes", reason: allPeers},
+		{typed: "list-peers $A $NODES .", meant: "list-nodes", reason: allPeers},
 		{typed: "list-peers all .", meant: "list-nodes", reason: allPeers},
 		{typed: "list-peers . --all|-a", meant: "list-nodes", reason: allPeers},
 		{typed: "add-node $N", meant: "*", reason: "add-node adds one node, and chooses its ID"},
@@ -185,6 +186,8 @@ func flagRows() []row {
 		{typed: "* --detect-within|--detection-time|--detection $A", meant: "* --detect $A"},
 		{typed: "* --false-positives|--false-positive-rate $A", meant: "* --false-alarms $A"},
 		{typed: "* --connect|--to|--neighbors $A", meant: "* --peers $A"},
+		{typed: "* --y|--y-axis|-y $A", meant: "* --metric $A"},
+		{typed: "* --x|--x-axis|-x $A", meant: "* --against $A"},
 		{typed: "* --tail $N", meant: "* --lines $N"},
 		{typed: "* -w", meant: "* --wait"},
 		{typed: "* --shortest", meant: "* --path"},
@@ -201,23 +204,48 @@ func flagRows() []row {
 	}
 }
 
-// valueRows are about values that have another name.
+// valueRows are about values that need another flag.
 func valueRows() []row {
 	return []row{
-		{typed: "* --output|--out|--save|--chart $IMAGE", meant: "* --plot $IMAGE"},
+		{typed: "* --output|--out|--save|--export|--chart|--graph $IMAGE", meant: "* --plot $IMAGE"},
 		{typed: "* --plot", meant: "* --plot plot.svg"},
-		{typed: "* --output md", meant: "* -o markdown"},
-		{typed: "* --output tex", meant: "* -o latex"},
-		{typed: "* --output table|plain|txt|wide", meant: "* -o text"},
-		{typed: "* --output csv|yaml", meant: "* -o json"},
+		{typed: "* --output csv|yaml", meant: "* -o json", reason: "the format for programs is JSON"},
 		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous"},
-		{typed: "* --per second", meant: "* --per time"},
-		{typed: "* --metrics latency|time|delay", meant: "* --metrics t_avg,t_last"},
-		{typed: "* --metric latency|time|delay", meant: "* --metric t_last"},
-		{typed: "* --protocol epidemic|gossip", meant: "* --protocol rumor"},
-		{typed: "* --protocol gnutella|gossip1", meant: "* --protocol probabilistic"},
-		{typed: "* --preset serf|memberlist", meant: "* --preset consul-lan"},
-		{typed: "* --preset mimir", meant: "* --preset loki"},
+	}
+}
+
+// valueSynonyms returns, for each flag, the values that people use in place of ours. They may be part of a list.
+func valueSynonyms() map[string][]row {
+	metrics := []row{
+		{typed: "latency|delay|mean_latency|avg_latency", meant: "t_avg"},
+		{typed: "time|convergence|convergence_time|max_latency", meant: "t_last"},
+		{typed: "p50|median", meant: "t_50"},
+		{typed: "p90", meant: "t_90"},
+		{typed: "p99", meant: "t_99"},
+		{typed: "hops", meant: "mean_hop"},
+		{typed: "reach|reached|delivery", meant: "coverage"},
+		{typed: "overhead|cost|copies", meant: "traffic"},
+		{typed: "redundancy", meant: "rmr"},
+		{typed: "packets", meant: "messages"},
+		{typed: "bytes|bandwidth", meant: "payload_bytes"},
+	}
+	return map[string][]row{
+		"metric":  metrics,
+		"metrics": metrics,
+		"per":     {{typed: "second", meant: "time"}},
+		"output": {
+			{typed: "md", meant: "markdown"},
+			{typed: "tex", meant: "latex"},
+			{typed: "table|plain|txt|wide", meant: "text"},
+		},
+		Protocol: {
+			{typed: "epidemic|gossip", meant: "rumor"},
+			{typed: "gnutella|gossip1", meant: "probabilistic"},
+		},
+		Preset: {
+			{typed: "serf|memberlist", meant: "consul-lan"},
+			{typed: "mimir", meant: "loki"},
+		},
 	}
 }
 
