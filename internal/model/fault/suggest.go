@@ -45,6 +45,9 @@ const attackWord = "attack"
 // respellings rewrite the usual spellings of nodes and keywords. They apply in this order.
 var respellings = []struct{ pattern, replacement string }{
 	{`\s*,\s*`, ","},
+	{`^50%?/50%?( |$)`, "50%$1"},
+	{`^(?:the )?hub( |$)`, "1 hub$1"},
+	{`^(hubs|random) ([\d.]+%?)( |$)`, "$2 $1$3"},
 	{`(\d)(?:-|\s*\.{2,3}\s*)(\d)`, "$1..$2"},
 	{`\s*(<->|->|\|)\s*`, " $1 "},
 	{`\b(?:and|between|vs|links?|the)\b|/`, " "},
@@ -57,6 +60,8 @@ var respellings = []struct{ pattern, replacement string }{
 }
 
 var (
+	// gluedKind matches a kind that no space separates from its nodes, as in "crash:10%".
+	gluedKind = lazyre.New(`^([a-z]+)[:=-]?(\d)`)
 	// targetPattern matches a count or a percentage with its word, or else any single word.
 	targetPattern = lazyre.New(`[\d.]+%? (?:nodes?|hubs?|random)\b|\S+`)
 	// secondSidePattern matches "from" or "to" between two sets of nodes, as in "1..8 from 9..16".
@@ -76,7 +81,8 @@ type draft struct {
 
 // newDraft splits a typed fault into its parts. It reports false if the first word resembles no kind.
 func newDraft(typed string) (*draft, bool) {
-	words := strings.Fields(strings.ToLower(typed))
+	typed = gluedKind().ReplaceAllString(strings.ToLower(typed), "$1 $2")
+	words := strings.Fields(typed)
 	if len(words) == 0 {
 		return nil, false
 	}

@@ -60,6 +60,9 @@ func (it Item) Words() []string {
 	return []string{it.Flag}
 }
 
+// String returns the item, quoted for a shell.
+func (it Item) String() string { return quote(it.Words()) }
+
 // Words returns the words of the line. The command comes first.
 func (l Line) Words() []string {
 	words := slices.Clone(l.Path)
@@ -71,11 +74,15 @@ func (l Line) Words() []string {
 
 // String returns the whole command, quoted for a shell.
 func (l Line) String() string {
-	words := []string{l.Cmd.Root().Name()}
-	for _, word := range l.Words() {
-		words = append(words, text.ShellWord(word))
+	return l.Cmd.Root().Name() + " " + quote(l.Words())
+}
+
+func quote(words []string) string {
+	var quoted []string
+	for _, word := range words {
+		quoted = append(quoted, text.ShellWord(word))
 	}
-	return strings.Join(words, " ")
+	return strings.Join(quoted, " ")
 }
 
 // Arguments returns the indexes of the items that are arguments.

@@ -1,15 +1,12 @@
 package suggest
 
 import (
-	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
-	"gossip/topology"
 )
 
 // This file has the rules that follow the advice of an error.
@@ -52,22 +49,6 @@ func advisedNames(text string) []string {
 		return nil
 	}
 	return alternatives().Split(strings.ReplaceAll(question[1], `"`, ""), -1)
-}
-
-// fitTopology changes the number of nodes to the nearest ones that the topology allows.
-func fitTopology(r refusal) (candidates []candidate) {
-	unfit, ok := errors.AsType[*topology.ParamError](r.err)
-	if !ok || !r.Has("num-nodes") {
-		return nil
-	}
-	if _, err := strconv.Atoi(r.Items[r.Index("num-nodes")].Value); err != nil { // a list
-		return nil
-	}
-
-	for _, spec := range unfit.Works {
-		candidates = append(candidates, candidate{Line: r.WithFlag("num-nodes", strconv.Itoa(spec.N))})
-	}
-	return candidates
 }
 
 // useSimulator gives an experiment to gossip simulate if the error says that only that command takes it.

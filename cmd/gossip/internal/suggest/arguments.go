@@ -1,11 +1,9 @@
 package suggest
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"gossip/cmd/gossip/internal/cmdline"
@@ -103,35 +101,6 @@ func joinArguments(r refusal) []candidate {
 		return join(1, " ", quote)
 	case r.takesTopology && KindOf(first) != "" && KindOf(first) == KindOf(second):
 		return join(0, ",", "to compare several, separate them by commas")
-	}
-	return nil
-}
-
-var gridSize = lazyre.New(`^(\d{1,4})x(\d{1,4})$`)
-
-// sizeAsArgument corrects a number of nodes that was typed as an argument, as in "circular 8" or "grid 3x3".
-func sizeAsArgument(r refusal) []candidate {
-	arguments := r.Arguments()
-	if !r.takesTopology || len(arguments) == 0 || !r.accepts("num-nodes") {
-		return nil
-	}
-
-	reason := "-n sets the number of nodes"
-	if unfit, ok := errors.AsType[*topology.ParamError](r.err); ok { // the number may also be meant as the parameter
-		reason = unfit.Hint() + "; " + reason
-	}
-
-	for _, i := range slices.Backward(arguments) {
-		item := r.Items[i]
-		if size := gridSize().FindStringSubmatch(item.Value); size != nil {
-			rows, _ := strconv.Atoi(size[1])
-			columns, _ := strconv.Atoi(size[2])
-			line := r.WithValue(i, size[2]).WithFlag("num-nodes", strconv.Itoa(rows*columns))
-			return []candidate{{Line: line, reason: "the parameter is the number of columns, and " + reason}}
-		}
-		if numbers().MatchString(item.Value) && r.blames(item) && !r.Has("num-nodes") {
-			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: reason}}
-		}
 	}
 	return nil
 }

@@ -89,7 +89,7 @@ func joinCommand(r refusal) []candidate {
 	if isObject(second) {
 		candidates = lines(rest.WithCommand(first + "-" + second))
 	}
-	if _, ok := cutVerb(first + "-" + second); ok {
+	if noun, ok := cutVerb(first + "-" + second); ok && noun == second {
 		candidates = append(candidates, showNoun(rest, second)...)
 	}
 	return candidates

@@ -2,6 +2,7 @@ package suggest
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"gossip/cmd/gossip/internal/cmdline"
@@ -60,6 +61,7 @@ func respellFault(r refusal) (candidates []candidate) {
 var (
 	// secondFault matches what separates two faults, and the first letter of the second one.
 	secondFault = lazyre.New(`(?:[,;] *(?:then )?| (?:and )?then | and )([a-z])`)
+	fractions   = lazyre.New(`^0(\.\d+)?(,0\.\d+)+$`)
 	roundWord   = lazyre.New(` rounds?\b`)
 )
 
@@ -84,11 +86,28 @@ func respellFaultFlag(r refusal, i int) []candidate {
 		return []candidate{{Line: line, reason: "with --synchronous, times are numbers of rounds"}}
 	}
 
-	if words := strings.Fields(typed); len(words) == 2 {
-		line := r.Replace(i, cmdline.Flag("--"+words[0], words[1]))
-		return []candidate{{Line: line, reason: words[0] + " is set by a flag here, and is not a fault"}}
+	// Package fault corrects no sweeps.
+	words := strings.Fields(typed)
+	for j, word := range words {
+		if strings.Contains(word, "%") {
+			words[j] = withStep(respellRange(word))
+		} else if fractions().MatchString(word) {
+			words[j] = anyNumber().ReplaceAllStringFunc(word, asPercentage)
+		}
+	}
+	if swept := strings.Join(words, " "); swept != typed {
+		return lines(r.WithValue(i, swept))
+	}
+
+	if len(words) == 2 { // the first word may be a flag here, as loss is
+		return lines(r.Replace(i, cmdline.Flag("--"+words[0], words[1])))
 	}
 	return nil
+}
+
+func asPercentage(fraction string) string {
+	percent, _ := strconv.ParseFloat(fraction+"e2", 64)
+	return strconv.FormatFloat(percent, 'f', -1, 64) + "%"
 }
 
 // correctFault is fault.Suggest, for a text that may also have times such as "3 seconds".

@@ -13,8 +13,6 @@ import (
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/text"
-	"gossip/internal/plugin/catalog"
-	"gossip/topology"
 )
 
 // This file has the rules for unknown flags.
@@ -54,41 +52,15 @@ func valueAsFlag(r refusal) []candidate {
 	i := r.unknownFlag()
 	name := r.Items[i].Name
 	rest := r.AsSwitch(i).Remove(i)
-	if slices.Contains(offeredValues(r.Cmd, "output"), name) {
-		return lines(rest.WithFlag("output", name))
+	for _, flag := range []string{"output", "chart"} {
+		if slices.Contains(offeredValues(r.Cmd, flag), name) {
+			return lines(rest.WithFlag(flag, name))
+		}
 	}
 	if flag, value, _ := strings.Cut(name, "-"); slices.Contains(offeredValues(r.Cmd, flag), value) {
 		return lines(rest.WithFlag(flag, value))
 	}
 	return placeName(r, rest, name)
-}
-
-// topologyParamAsFlag corrects a parameter of a topology that was typed as a flag, as in --degree 4.
-func topologyParamAsFlag(r refusal) []candidate {
-	i := r.unknownFlag()
-	item := r.Items[i]
-	rest := r.Remove(i)
-	if !r.takesTopology || !numbers().MatchString(item.Value) {
-		return nil
-	}
-
-	if len(rest.Arguments()) == 0 {
-		rest = rest.Insert(0, cmdline.Argument("random-regular")) // the default
-	}
-	first := rest.Arguments()[0]
-	kind, _ := topology.Lookup(rest.Items[first].Value)
-
-	for _, p := range kind.Params {
-		switch {
-		case p.Name != item.Name && !slices.Contains(topologyParamSynonyms()[p.Name], item.Name):
-		case p.Positional():
-			line := rest.Insert(first+1, cmdline.Argument(item.Value))
-			return []candidate{{Line: line, reason: "the parameter of a topology follows its name"}}
-		default:
-			return lines(r.Rename(i, p.Flag))
-		}
-	}
-	return nil
 }
 
 // respellFlag corrects a typo in the name of a flag.
@@ -102,12 +74,15 @@ func respellFlag(r refusal) (candidates []candidate) {
 
 // redirectOutput corrects a file for the result, as in -o results.csv or --csv results.csv.
 func redirectOutput(r refusal) []candidate {
-	formats := map[string]string{".csv": "csv", ".json": "json", ".tex": "latex", ".md": "markdown", ".txt": "text"}
+	formats := map[string]string{
+		".csv": "csv", ".json": "json", ".tex": "latex", ".md": "markdown", ".txt": "text", ".dot": "dot",
+	}
 	for _, i := range r.blamed() {
 		item := r.Items[i]
 		format := formats[filepath.Ext(item.Value)]
 		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
-		if format == "" || !namesOutput {
+		followsFormat := item.IsArgument() && i > 0 && r.Items[i-1].Name == "output" // as in -o csv results.csv
+		if format == "" || (!namesOutput && !followsFormat) {
 			continue
 		}
 
@@ -172,8 +147,7 @@ func omitUnknownFlag(r refusal) []candidate {
 
 	// A command that ends nodes might do more without the flag than the user wants.
 	isRisky := slices.Contains([]string{"stop-network", "remove-node", "restart-node", "fault"}, r.Cmd.Name())
-	isKnownElsewhere := catalog.ProtocolsWith(item.Name) != nil && r.accepts("param")
-	if isRisky || isKnownElsewhere || !strings.HasPrefix(item.Flag, "--") {
+	if isRisky || !strings.HasPrefix(item.Flag, "--") {
 		return nil
 	}
 
@@ -183,7 +157,8 @@ func omitUnknownFlag(r refusal) []candidate {
 	for _, j := range line.Arguments() {
 		arguments = append(arguments, line.Items[j].Value)
 	}
-	if r.Cmd.ValidateArgs(arguments) != nil || KindOf(item.Value) == Topology {
+	isMissingNode := r.Cmd.ValidateArgs(arguments) != nil && looksLikeNode(item.Value) && !r.takesTopology
+	if isMissingNode || KindOf(item.Value) == Topology {
 		line = r.AsSwitch(i).Remove(i)
 	}
 	return []candidate{{Line: line, omitted: []string{item.Flag}}}

@@ -30,7 +30,7 @@ func KindOf(list string) string {
 		return ""
 	}
 
-	_, isTextbookName := catalog.ExpandTextbookNames(name, func(string) bool { return false })
+	_, isTextbookName := expandModes(name)
 	if _, err := catalog.ParseProtocol(name); err == nil || isTextbookName {
 		return Protocol
 	}
@@ -71,6 +71,12 @@ func valueOfOtherFlag(r refusal) (candidates []candidate) {
 		item := r.Items[i]
 		if kind := KindOf(item.Value); item.Name == "baseline" && kind != "" {
 			return lines(r.WithValue(i, kind+"="+item.Value))
+		}
+		if item.Name == "baseline" && numbers().MatchString(item.Value) {
+			return lines(r.WithValue(i, "n="+item.Value))
+		}
+		if item.Name == "metric" && !r.Has("metrics") {
+			return []candidate{{Line: r.Rename(i, "metrics"), reason: "--metrics chooses the columns of the table"}}
 		}
 
 		takesNames := slices.Contains([]string{Protocol, Membership, Preset}, item.Name)

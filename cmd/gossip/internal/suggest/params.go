@@ -21,7 +21,8 @@ func paramAsFlag(r refusal) []candidate {
 	item := r.Items[i]
 	name := flags.ParamName(item.Name)
 	isParam := catalog.ProtocolsWith(name) != nil || membershipsWith(name) != nil || catalog.IsObserverParam(name)
-	if !isParam || !item.HasValue || !r.accepts("param") {
+	hasOtherMeaning := len(applyTable(r)) > 0
+	if !isParam || hasOtherMeaning || !item.HasValue || !r.accepts("param") {
 		return nil
 	}
 	return lines(r.Replace(i, cmdline.Flag("--param", name+"="+item.Value)))
@@ -54,7 +55,11 @@ func addOwnerOfParam(r refusal) []candidate {
 		if owners == nil {
 			kind, owners = Membership, membershipsWith(name)
 		}
-		if owners != nil && !r.Has(kind) {
+
+		// A protocol that alone has a parameter may be a variant of the default protocol, as flooding with a TTL is.
+		chosen := r.Index(kind)
+		isVariant := len(owners) == 1 && chosen >= 0 && r.Items[chosen].Value == catalog.DefaultProtocol
+		if owners != nil && (chosen < 0 || isVariant) {
 			reason := fmt.Sprintf("%s is a parameter of %s", name, text.And(owners))
 			return []candidate{{Line: r.WithFlag(kind, owners[0]), reason: reason}}
 		}
@@ -66,7 +71,8 @@ func addOwnerOfParam(r refusal) []candidate {
 func membershipsWith(name string) (owners []string) {
 	for _, info := range catalog.Memberships() {
 		full := catalog.FullParamName(info, "", name)
-		if slices.ContainsFunc(info.Params, func(p param.Param) bool { return p.Name == full }) {
+		isNamed := func(p param.Param) bool { return info.FullName(p.Name) == full }
+		if slices.ContainsFunc(info.Params, isNamed) {
 			owners = append(owners, info.Name)
 		}
 	}
@@ -99,4 +105,33 @@ func paramNames() (distinct []string) {
 		}
 	}
 	return distinct
+}
+
+// modesAsProtocols corrects a list that has both protocols and modes of one protocol, such as flood,push,pull.
+func modesAsProtocols(r refusal) []candidate {
+	i := r.Index(Protocol)
+	if i < 0 || !r.blames(r.Items[i]) {
+		return nil
+	}
+
+	var protocols, modes []string
+	for _, name := range partsOf(r.Items[i].Value) {
+		if textbook, isMode := expandModes(name); isMode {
+			modes = append(modes, name)
+			name = textbook.Protocol
+		}
+		if !slices.Contains(protocols, name) {
+			protocols = append(protocols, name)
+		}
+	}
+	if modes == nil {
+		return nil
+	}
+
+	textbook, _ := expandModes(strings.Join(modes, ","))
+	return lines(r.WithValue(i, strings.Join(protocols, ",")).Append(cmdline.Flag("--param", textbook.Param)))
+}
+
+func expandModes(list string) (_ catalog.Expansion, ok bool) {
+	return catalog.ExpandTextbookNames(list, func(string) bool { return false })
 }

@@ -2,6 +2,7 @@ package suggest
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,6 +16,7 @@ import (
 const (
 	maxChecks      = 200
 	maxCorrections = 10 // in one line
+	maxOmitted     = 2  // flags; without more of them, little remains of what the user has asked for
 	maxCommands    = 3
 )
 
@@ -39,7 +41,7 @@ type Suggestion struct {
 // its own, or the hint advises something else.
 func (s Suggestion) AddTo(hint string) string {
 	if len(s.Commands) == 0 {
-		return hint
+		return cmp.Or(s.Reason, hint)
 	}
 
 	commands := strings.Join(s.Commands, "\n")
@@ -62,12 +64,35 @@ func (p Program) For(words []string, err error) Suggestion {
 	}
 
 	line := p.Parse(words)
+	s := search{Program: p, typed: line, seen: map[string]bool{line.String(): true}}
+	found := s.correct(refusal{Line: line, err: err}, maxCorrections)
+	if len(found.Commands) > 0 && len(found.Omitted) <= maxOmitted {
+		return found
+	}
+	return p.explainFlag(refusal{Line: line, err: err, takesTopology: p.TakesTopology(line.Cmd)})
+}
 
-	// Leave out a flag only if the line cannot be corrected with it.
-	for _, omissible := range [][]cmdline.Item{nil, line.Items} {
-		s := search{Program: p, seen: map[string]bool{line.String(): true}, omissible: omissible}
-		if found := s.correct(refusal{Line: line, err: err}, maxCorrections); len(found.Commands) > 0 {
-			return found
+// explainFlag says how an unknown flag is written here, for a line that has other mistakes without a correction.
+func (p Program) explainFlag(r refusal) Suggestion {
+	i := r.unknownFlag()
+	if i < 0 || !r.Cmd.HasParent() {
+		return Suggestion{}
+	}
+
+	for _, c := range slices.Concat(applyTable(r), valueAsFlag(r), faultAsFlag(r), topologyParamAsFlag(r)) {
+		if c.Cmd != r.Cmd || len(c.Arguments()) != len(r.Arguments()) {
+			continue
+		}
+
+		var added []string
+		for _, item := range c.Items {
+			if !slices.Contains(r.Items, item) {
+				added = append(added, item.String())
+			}
+		}
+		if err := p.Check(c.Words()); err != nil && len(added) > 0 {
+			reason := fmt.Sprintf("%s would be %s here, but then: %v", r.Items[i].Flag, strings.Join(added, " "), err)
+			return Suggestion{Reason: reason}
 		}
 	}
 	return Suggestion{}
@@ -104,9 +129,11 @@ func rulesFor(r refusal) []rule {
 		// The words are grouped wrongly, or the table knows them.
 		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments,
 		// A value is written in another way, or stands in the wrong place.
-		respellFault, respellValue, sizeAsArgument, fitTopology, valueAsArgument, valueOfOtherFlag, splitParams,
+		replaceSynonym, respellFault, respellValue,
+		probabilityAsArgument, gridAsArgument, sizeAsArgument, fitTopology, valueAsArgument,
+		valueOfOtherFlag, modesAsProtocols, splitParams,
 		// A flag is missing, or a name is misspelled.
-		addOwnerOfParam, replaceSynonym, followHint, respellName,
+		addOwnerOfParam, followHint, respellName,
 		// The command refuses a flag.
 		commandAsFlag, useSimulator, omitFlag,
 	}
@@ -115,8 +142,8 @@ func rulesFor(r refusal) []rule {
 // search is a depth-first search for a line that the program accepts.
 type search struct {
 	Program
-	seen      map[string]bool // the lines that were checked
-	omissible []cmdline.Item  // the items that may be left out if they are unknown flags
+	seen  map[string]bool // the lines that were checked
+	typed cmdline.Line    // what the user has typed
 }
 
 // correct returns the accepted lines of the first rule that leads to any, with at most depth corrections.
@@ -126,23 +153,26 @@ func (s *search) correct(r refusal, depth int) Suggestion {
 	}
 
 	r.takesTopology = s.TakesTopology(r.Cmd)
-	rules := rulesFor(r)
-	i := r.unknownFlag()
-	isSameFlag := func(item cmdline.Item) bool { return item.Flag == r.Items[i].Flag }
-	if i >= 0 && r.Cmd.HasParent() && slices.ContainsFunc(s.omissible, isSameFlag) {
-		rules = append(rules, omitUnknownFlag)
-	}
-
-	for _, rule := range rules {
-		if found := s.try(rule(r), r, depth); len(found.Commands) > 0 {
+	explainsFlag := func(c candidate) bool { return countUnknown(c.Line) < countUnknown(r.Line) }
+	isUnderstood := false
+	for _, rule := range rulesFor(r) {
+		candidates := rule(r)
+		if found := s.try(candidates, r, depth); len(found.Commands) > 0 {
 			return found
 		}
+		isUnderstood = isUnderstood || slices.ContainsFunc(candidates, explainsFlag)
 	}
-	return Suggestion{}
+
+	// Leave out only a flag that the user has typed, and that no rule has a meaning for.
+	i := r.unknownFlag()
+	if isUnderstood || i < 0 || !r.Cmd.HasParent() || !s.typed.Has(r.Items[i].Name) {
+		return Suggestion{}
+	}
+	return s.try(omitUnknownFlag(r), r, depth)
 }
 
 // try returns the candidates that the program accepts. If there are none, it goes on with the candidates that have
-// another error or another command than before.
+// another error, another command, or fewer unknown flags than before.
 func (s *search) try(candidates []candidate, before refusal, depth int) (found Suggestion) {
 	var improved []candidate
 	var errs []error // errs[i] is the error of improved[i]
@@ -159,7 +189,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 			found.Commands = append(found.Commands, c.String()+c.suffix)
 			found.Reason = cmp.Or(found.Reason, c.reason)
 			found.Omitted = c.omitted
-		case err.Error() != before.err.Error() || c.Cmd != before.Cmd:
+		case err.Error() != before.err.Error() || c.Cmd != before.Cmd || countUnknown(c.Line) < countUnknown(before.Line):
 			improved = append(improved, c)
 			errs = append(errs, err)
 		}
@@ -186,4 +216,13 @@ func lines(corrected ...cmdline.Line) (candidates []candidate) {
 		candidates = append(candidates, candidate{Line: line})
 	}
 	return candidates
+}
+
+func countUnknown(line cmdline.Line) (count int) {
+	for _, item := range line.Items {
+		if item.IsUnknown {
+			count++
+		}
+	}
+	return count
 }

@@ -40,7 +40,7 @@ func commandRows() []row {
 		{typed: "tags|services", meant: "list-members"},
 		{typed: "subscriptions", meant: "list-topics"},
 		{typed: "tail|follow|monitor|events", meant: "watch"},
-		{typed: "path|paths|trace-message", meant: "trace"},
+		{typed: "paths|trace-message|who-has|coverage", meant: "trace"},
 		{typed: "graph|draw|export|visualize|topology|plot-network", meant: "plot"},
 		{typed: "topology $A", meant: "describe-topology $A"},
 		{typed: "web|browser|gui|page|webui|web-ui|dashboard|serve|open|demo", meant: "ui"},
@@ -52,7 +52,7 @@ func commandRows() []row {
 		{typed: "restart-node . --topology $A", meant: "restructure-network $A"},
 		{typed: "revive|recover|restore|start-node $NODES", meant: "restart-node $NODES"},
 		{typed: "join|new-node|create-node .", meant: "add-node"},
-		{typed: "link|add-peer|add-link|add-edge", meant: "connect"},
+		{typed: "link|reconnect|add-peer|add-link|add-edge", meant: "connect"},
 		{typed: "unlink|remove-peer|remove-link|remove-edge", meant: "disconnect"},
 		{typed: "rewire|restructure|set-topology", meant: "restructure-network"},
 		{typed: "inject|inject-fault|chaos", meant: "fault"},
@@ -84,7 +84,7 @@ func commandRows() []row {
 		{typed: "benchmark", meant: "bench"},
 		{typed: "recommend|tune", meant: "advise"},
 		{typed: "blame|culprit|analyze", meant: "diagnose"},
-		{typed: "test|check", meant: "judge"},
+		{typed: "test", meant: "judge"},
 		{typed: "describe|explain|info|man|docs $A", meant: "help $A"},
 		{typed: "* help .", meant: "* --help"},
 		{typed: "help nc|telnet|verbs", meant: "help line-protocol"},
@@ -102,6 +102,7 @@ func argumentRows() []row {
 	const (
 		nodeCommands = "send-message|get-messages|list-peers|remove-node|restart-node|logs|list-members|sample-peers"
 		textFlags    = "--message|--text|--msg|-m"
+		waits        = "the command always waits until it is done"
 		nodeIsFirst  = "the first argument is a node"
 		allPeers     = "list-peers shows one node, and list-nodes the peers of all"
 		oneNode      = "get-messages shows one node; trace shows which nodes have a message"
@@ -133,10 +134,17 @@ func argumentRows() []row {
 		{typed: "stop-network $TEXT", meant: "* -N $TEXT"},
 		{typed: "set|add $NODE $A $B .", meant: "* $A $B --node $NODE"},
 		{typed: "get|delete $NODE $TEXT .", meant: "* $TEXT --node $NODE"},
-		{typed: "heal --all", meant: "* all"},
+		{typed: "heal . --all", meant: "* all"},
+		{typed: "heal all --all", meant: "* all"},
+		{typed: "heal|restart-node|remove-node|stop-network|start-network|add-node --wait", meant: "*", reason: waits},
+		{typed: "connect|disconnect --from|--to $NODE", meant: "* $NODE"},
+		{typed: "fault $A --node|--nodes $NODE", meant: "* $A $NODE"},
+		{typed: "fault $A --percent $N", meant: "* $A $N%"},
+		{typed: "fault --type|--kind $A", meant: "* $A"},
 		{typed: "trace --last|--latest", meant: "*"},
 		{typed: "trace $A --plot|--output $FILE", meant: "plot $FILE --message $A"},
 		{typed: "plot --output|--out|--file|--plot $FILE", meant: "* $FILE"},
+		{typed: "plot $FILE --output svg|png|pdf|dot|graphml", meant: "* $FILE"},
 		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE"},
 		{typed: "diagnose --logs|--dir|--file $A", meant: "* $A"},
 		{typed: topologyCommands + " --file|--graph|--edges|--graph-file $FILE", meant: "* $FILE"},
@@ -150,12 +158,16 @@ func flagRows() []row {
 		faultFlags = "--crash|--crashes|--fail|--failures|--failure-rate|--kill"
 	)
 	return []row{
-		{typed: topologyCommands + " --n|--node-count|--size|--members|--replicas $N", meant: "* -n $N"},
+		{typed: topologyCommands + " --n|--node-count|--size|--members|--agents|--replicas $N", meant: "* -n $N"},
 		{typed: "start-network --count $N", meant: "* -n $N"},
 		{typed: "* --name $A", meant: "* -N $A"},
 		{typed: "* --format|--output-format|-f $A", meant: "* -o $A"},
 		{typed: topologyCommands + " --graph|--type|--topo|--topologies|-t $TEXT", meant: "* $TEXT"},
 		{typed: "* --algorithm|--algo|--compare|-p $TEXT", meant: "* --protocol $TEXT"},
+		{typed: "* --overlay|--detector|--failure-detector $TEXT", meant: "* --membership $TEXT"},
+		{typed: "* --system $TEXT", meant: "* --preset $TEXT"},
+		{typed: "* --columns|--show $TEXT", meant: "* --metrics $TEXT"},
+		{typed: topologyCommands + " --sweep|--vary $TEXT", meant: "* $TEXT"},
 		{typed: "* --config|-c|-f $FILE", meant: "* --scenario $FILE"},
 		{typed: "* --set|--option|--parameter $A", meant: "* --param $A"},
 		{typed: "* -s $N", meant: "* --seed $N"},
@@ -173,6 +185,7 @@ func flagRows() []row {
 			meant:  "* --fault 'drop $A'",
 			reason: "the fault drop makes some nodes forward nothing",
 		},
+		{typed: "advise " + faultFlags + " $A", meant: "* --crash $A"},
 		{typed: "* " + faultFlags + " $A", meant: "* --fault 'crash $A'"},
 		{typed: "* --message-size|--msg-size|--payload|--payload-size|--block-size $A", meant: "* --size $A"},
 		{typed: "* --num-messages|--count|-m $N", meant: "* --messages $N"},
@@ -196,20 +209,21 @@ func flagRows() []row {
 		{typed: "diagnose --simulate|--draft", meant: "*", reason: "the result ends with a draft of a simulation"},
 		{typed: "simulate --real", meant: "run"},
 
-		{typed: "stop-network|remove-node --force|--yes|-f|-y", meant: "*", reason: "no command asks for confirmation"},
+		{typed: "stop-network|remove-node|fault --force|--yes|-f|-y", meant: "*", reason: "no confirmation is needed"},
+		{typed: "stop-network|remove-node --graceful", meant: "*", reason: "nodes always shut down in good order"},
 		{typed: "start-network --detach|--background|--daemon|-d", meant: "*", reason: "nodes run in the background"},
-		{typed: "start-network --wait", meant: "*", reason: "the command always waits until the nodes are ready"},
 		{typed: "* --quiet|-q", meant: "*", reason: "the result goes to standard output, and all else to standard error"},
-		{typed: "* --verbose|-v", meant: "* --metrics all"},
+		{typed: "simulate|run --verbose|-v", meant: "* --metrics all"},
 	}
 }
 
 // valueRows are about values that need another flag.
 func valueRows() []row {
 	return []row{
-		{typed: "* --output|--out|--save|--export|--chart|--graph $IMAGE", meant: "* --plot $IMAGE"},
+		{typed: "* --output|--out|--save|--export|--chart|--graph|--draw $IMAGE", meant: "* --plot $IMAGE"},
 		{typed: "* --plot", meant: "* --plot plot.svg"},
 		{typed: "* --output csv|yaml", meant: "* -o json", reason: "the format for programs is JSON"},
+		{typed: "* --metric|--metrics rounds", meant: "* --metrics t_last --synchronous"},
 		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous"},
 	}
 }
@@ -222,6 +236,7 @@ func valueSynonyms() map[string][]row {
 		{typed: "p50|median", meant: "t_50"},
 		{typed: "p90", meant: "t_90"},
 		{typed: "p99", meant: "t_99"},
+		{typed: "detection|detection_time|detection-time", meant: "detect_dead"},
 		{typed: "hops", meant: "mean_hop"},
 		{typed: "reach|reached|delivery", meant: "coverage"},
 		{typed: "overhead|cost|copies", meant: "traffic"},
@@ -233,6 +248,7 @@ func valueSynonyms() map[string][]row {
 		"metric":  metrics,
 		"metrics": metrics,
 		"per":     {{typed: "second", meant: "time"}},
+		"against": {{typed: "nodes|size", meant: "n"}},
 		"output": {
 			{typed: "md", meant: "markdown"},
 			{typed: "tex", meant: "latex"},
@@ -255,6 +271,7 @@ func topologyParamSynonyms() map[string][]string {
 		"degree":             {"d", "peers", "neighbors"},
 		"edges":              {"m", "links"},
 		"k":                  {"degree", "peers", "neighbors"},
+		"columns":            {"cols", "width"},
 		"partitions":         {"groups", "parts"},
 		"edge_probability":   {"p", "probability"},
 		"rewire_probability": {"p", "probability", "beta"},

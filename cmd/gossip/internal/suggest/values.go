@@ -21,6 +21,7 @@ var (
 	bareNumbers      = lazyre.New(`^` + number + `((,|\.\.|:)` + number + `)*$`)
 	anyNumber        = lazyre.New(number)
 	longTimeUnit     = lazyre.New(`(\d) ?(?:(ms)ecs?|(s)ec(?:ond)?s?|(m)in(?:ute)?s?|(h)ours?)\b`)
+	distribution     = lazyre.New(`^(\w+)\((.*)\)$`)
 	prefixedNode     = lazyre.New(`(?i)^(?:gossip-node|node|n)[-_ ]?(\d+)$`)
 )
 
@@ -32,10 +33,12 @@ func respellValue(r refusal) (candidates []candidate) {
 		name, value := item.Value[:start], item.Value[start:]
 
 		spellings := []string{
-			foreignRange().ReplaceAllString(value, "$1$2..$3"),
+			respellRange(value),
 			shortenTimeUnits(value),
 			prefixedNode().ReplaceAllString(value, "$1"),
 			multiple().ReplaceAllStringFunc(value, multiply),
+			strings.TrimSuffix(value, "/s"),
+			distribution().ReplaceAllString(value, "$1:$2"),
 			withStep(value),
 		}
 		if thousands().MatchString(value) {
@@ -54,6 +57,8 @@ func respellValue(r refusal) (candidates []candidate) {
 	}
 	return candidates
 }
+
+func respellRange(value string) string { return foreignRange().ReplaceAllString(value, "$1$2..$3") }
 
 func shortenTimeUnits(value string) string {
 	return longTimeUnit().ReplaceAllString(value, "$1$2$3$4$5")

@@ -1,0 +1,127 @@
+package suggest
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/lazyre"
+	"gossip/topology"
+)
+
+// This file has the rules for the size and the parameters of a topology.
+
+// typedTopology returns the kind that the first argument names, and the line without the further arguments, which it
+// returns too. The kind is zero if the line names none.
+func (r refusal) typedTopology() (kind topology.Kind, rest cmdline.Line, params []string) {
+	arguments := r.Arguments()
+	if !r.takesTopology || len(arguments) == 0 {
+		return kind, r.Line, nil
+	}
+
+	kind, _ = topology.Lookup(r.Items[arguments[0]].Value)
+	rest, params = cutArguments(r.Line, 1)
+	return kind, rest, params
+}
+
+// probabilityAsArgument corrects a parameter that needs a flag, as in "erdos 0.3" or "smallworld 4 0.1".
+func probabilityAsArgument(r refusal) []candidate {
+	kind, _, params := r.typedTopology()
+	flag := slices.IndexFunc(kind.Params, func(p topology.Param) bool { return !p.Positional() })
+	if flag < 0 || len(params) == 0 || !strings.HasPrefix(params[len(params)-1], "0.") {
+		return nil
+	}
+
+	last := slices.Max(r.Arguments())
+	return lines(r.Replace(last, cmdline.Flag("--"+kind.Params[flag].Flag, r.Items[last].Value)))
+}
+
+var gridSize = lazyre.New(`^(\d{1,4})x(\d{1,4})$`)
+
+// gridAsArgument corrects the rows and columns of a grid, as in "grid 3x4", "grid 3 4" or "torus 4x4".
+func gridAsArgument(r refusal) []candidate {
+	kind, rest, params := r.typedTopology()
+	size := gridSize().FindStringSubmatch(strings.Join(params, "x"))
+	if size == nil || !r.accepts("num-nodes") {
+		return nil
+	}
+	rows, _ := strconv.Atoi(size[1])
+	columns, _ := strconv.Atoi(size[2])
+	line := rest.WithFlag("num-nodes", strconv.Itoa(rows*columns))
+
+	switch {
+	case kind.Name == topology.Grid:
+		line = line.Insert(line.Arguments()[0]+1, cmdline.Argument(size[2]))
+		return []candidate{{Line: line, reason: "the parameter is the number of columns, and " + sizeReason}}
+	case len(params) == 1 && rows == columns:
+		return []candidate{{Line: line, reason: sizeReason}}
+	}
+	return nil
+}
+
+const sizeReason = "-n sets the number of nodes"
+
+// sizeAsArgument corrects a number of nodes that was typed as an argument, as in "circular 8".
+func sizeAsArgument(r refusal) []candidate {
+	if !r.takesTopology || !r.accepts("num-nodes") || r.Has("num-nodes") {
+		return nil
+	}
+
+	reason := sizeReason
+	if unfit, ok := errors.AsType[*topology.ParamError](r.err); ok { // the number may also be meant as the parameter
+		reason = unfit.Hint() + "; " + reason
+	}
+
+	for _, i := range slices.Backward(r.Arguments()) {
+		if item := r.Items[i]; numbers().MatchString(item.Value) && r.blames(item) {
+			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: reason}}
+		}
+	}
+	return nil
+}
+
+// topologyParamAsFlag corrects a parameter of a topology that was typed as a flag, as in --degree 4.
+func topologyParamAsFlag(r refusal) []candidate {
+	i := r.unknownFlag()
+	item := r.Items[i]
+	rest := r.Remove(i)
+	if !r.takesTopology || !numbers().MatchString(item.Value) {
+		return nil
+	}
+
+	if len(rest.Arguments()) == 0 {
+		rest = rest.Insert(0, cmdline.Argument("random-regular")) // the default
+	}
+	first := rest.Arguments()[0]
+	kind, _ := topology.Lookup(rest.Items[first].Value)
+
+	for _, p := range kind.Params {
+		switch {
+		case p.Name != item.Name && !slices.Contains(topologyParamSynonyms()[p.Name], item.Name):
+		case p.Positional():
+			line := rest.Insert(first+1, cmdline.Argument(item.Value))
+			return []candidate{{Line: line, reason: "the parameter of a topology follows its name"}}
+		default:
+			return lines(r.Rename(i, p.Flag))
+		}
+	}
+	return nil
+}
+
+// fitTopology changes the number of nodes to the nearest ones that the topology allows.
+func fitTopology(r refusal) (candidates []candidate) {
+	unfit, ok := errors.AsType[*topology.ParamError](r.err)
+	if !ok || !r.Has("num-nodes") {
+		return nil
+	}
+	if _, err := strconv.Atoi(r.Items[r.Index("num-nodes")].Value); err != nil { // a list
+		return nil
+	}
+
+	for _, spec := range unfit.Works {
+		candidates = append(candidates, candidate{Line: r.WithFlag("num-nodes", strconv.Itoa(spec.N))})
+	}
+	return candidates
+}
