@@ -117,7 +117,7 @@ func (r *Report) metricRow(m measure.Metric) []string {
 		return []string{m.Name, "-", "-", "-", "-"}
 	}
 
-	in := r.scaleAmongRows(m).withSymbol()
+	in := r.scaleAmong(m, r.rows()).withSymbol()
 	st := in.convert(*p.Metrics[m.Name])
 	sd := "-"
 	if st.SD != nil {
@@ -146,7 +146,7 @@ func (r *Report) meanTable(columns []measure.Metric, marked footnotes) *text.Tab
 
 func (r *Report) scalesOfColumns(columns []measure.Metric) (scales []scale) {
 	for _, m := range columns {
-		scales = append(scales, r.scaleOf(m))
+		scales = append(scales, r.scaleAmong(m, columns))
 	}
 	return scales
 }

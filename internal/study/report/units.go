@@ -51,17 +51,19 @@ func (r *Report) scaleOf(m measure.Metric) scale {
 	return r.scaleFor(m, means)
 }
 
-// scaleAmongRows returns the scale of a metric in the table of a single point, where related times share their unit.
-func (r *Report) scaleAmongRows(m measure.Metric) scale {
+// scaleAmong returns the scale of a metric in a table with other metrics. Related times share their unit.
+func (r *Report) scaleAmong(m measure.Metric, shown []measure.Metric) scale {
 	if m.Unit != "time" {
 		return r.scaleOf(m)
 	}
 
 	var means []float64
-	for _, other := range r.rows() {
+	for _, other := range shown {
 		isRelated := other.Unit == m.Unit && other.Family == m.Family
-		if s := r.Points[0].Metrics[other.Name]; s != nil && isRelated {
-			means = append(means, s.Mean)
+		for _, p := range r.Points {
+			if s := p.Metrics[other.Name]; s != nil && isRelated {
+				means = append(means, s.Mean)
+			}
 		}
 	}
 	return r.scaleFor(m, means)
