@@ -49,15 +49,14 @@ If you give both a FAULT and link settings, --for clears only the FAULT. The fau
 it works only if the links have one.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
-		Example: `  gossip fault crash 3
+		Example: `  gossip fault crash 3                       # node 3
+  gossip fault crash 30% at 2s for 5s        # random nodes, which then restart
+  gossip fault crash 2 hubs                  # the two nodes with most peers
   gossip fault 'partition 1..8 | 9..16' --for 10s
-  gossip fault crash 30% at 2s for 5s
-  gossip fault crash 2 hubs
-  gossip fault 'cut 3 -> 9'
-  gossip fault drop 30%
-  gossip fault lie 3 with 1000
-  gossip fault slow 7 by 10 --latency 50ms
-  gossip fault --latency 50ms..200ms --loss 2%
+  gossip fault 'cut 3 -> 9'                  # one direction of a link
+  gossip fault lag 7 by 200ms                # node 7 handles packets late
+  gossip fault drop 30%                      # these nodes forward nothing
+  gossip fault --latency 50ms --loss 2%      # all links
   gossip heal all`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -83,7 +83,7 @@ func respellFaultFlag(r refusal, i int) []candidate {
 		if !r.Has("synchronous") {
 			line = line.Append(cmdline.Switch("--synchronous"))
 		}
-		return []candidate{{Line: line, reason: "with --synchronous, times are numbers of rounds"}}
+		return []candidate{{Line: line, reason: inRounds}}
 	}
 
 	// Package fault corrects no sweeps.

@@ -2,6 +2,7 @@ package suggest
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -81,7 +82,10 @@ func redirectOutput(r refusal) []candidate {
 		item := r.Items[i]
 		format := formats[filepath.Ext(item.Value)]
 		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
-		followsFormat := item.IsArgument() && i > 0 && r.Items[i-1].Name == "output" // as in -o csv results.csv
+
+		// A file after -o csv is meant for the result too, unless it exists: then it may be an input.
+		_, statErr := os.Stat(item.Value)
+		followsFormat := item.IsArgument() && i > 0 && r.Items[i-1].Name == "output" && statErr != nil
 		if format == "" || (!namesOutput && !followsFormat) {
 			continue
 		}

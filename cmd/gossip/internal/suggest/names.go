@@ -75,7 +75,8 @@ func valueOfOtherFlag(r refusal) (candidates []candidate) {
 		if item.Name == "baseline" && numbers().MatchString(item.Value) {
 			return lines(r.WithValue(i, "n="+item.Value))
 		}
-		if item.Name == "metric" && !r.Has("metrics") {
+		isForTable := !r.Has("plot") || strings.Contains(item.Value, ",")
+		if item.Name == "metric" && isForTable && !r.Has("metrics") {
 			return []candidate{{Line: r.Rename(i, "metrics"), reason: "--metrics chooses the columns of the table"}}
 		}
 

@@ -48,13 +48,18 @@ func (s Suggestion) AddTo(hint string) string {
 	isRejected := func(name string) bool { return !strings.Contains(commands, name) }
 	hasOwnCommand := strings.Contains(hint, "gossip ") || strings.Contains(hint, "try '")
 	advisesOtherwise := hasOwnCommand || slices.ContainsFunc(advisedNames(hint), isRejected)
+	explanation := hint
 	if s.Reason != "" || advisesOtherwise {
-		hint = s.Reason
+		explanation = s.Reason
 	}
+
 	if len(s.Omitted) > 0 {
-		hint += "\nthis works, but leaves out " + text.And(s.Omitted) + ":"
+		explanation += "\nthis works, but leaves out " + text.And(s.Omitted) + ":"
+		if hasOwnCommand { // the hint says where to look for what is left out
+			commands += "\n" + hint
+		}
 	}
-	return strings.TrimSpace(hint + "\n" + commands)
+	return strings.TrimSpace(explanation + "\n" + commands)
 }
 
 // For returns the suggestion for a command line that was refused with err.

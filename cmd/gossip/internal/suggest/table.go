@@ -17,6 +17,9 @@ type row struct {
 // topologyCommands stands for the commands that describe a network, where * would be too general.
 const topologyCommands = "start-network|simulate|run|compare|advise|judge"
 
+// inRounds is the reason for adding --synchronous.
+const inRounds = "--synchronous counts rounds; its default topology is the complete graph"
+
 // table returns all rows. If several rows fit, the user gets the choice. No row is needed for a typo, or for what the
 // rules find: a fault, a parameter, a protocol, a topology or a format in the wrong place.
 func table() []row {
@@ -36,7 +39,8 @@ func commandRows() []row {
 		{typed: "network ls", meant: "list-networks"},
 		{typed: "ls|list|info|show|health|network-status", meant: "list-nodes"},
 		{typed: "ls|list", meant: "list-networks"},
-		{typed: "stats|statistics", meant: "list-nodes --metrics"},
+		{typed: "stats|statistics", meant: "list-nodes"},
+		{typed: "stats|statistics", meant: "metrics -o text"},
 		{typed: "tags|services", meant: "list-members"},
 		{typed: "subscriptions", meant: "list-topics"},
 		{typed: "tail|follow|monitor|events", meant: "watch"},
@@ -63,11 +67,11 @@ func commandRows() []row {
 		{typed: "fault loss|lose|lossy|packet-loss|packetloss $A .", meant: "* --loss $A"},
 		{typed: "fault slow down", meant: "* slow"},
 		{typed: "fault packet loss $A .", meant: "* --loss $A"},
-		{typed: "fault list|ls|show|status", meant: "faults"},
+		{typed: "fault list|ls|show|status", meant: "faults", reason: "faults lists the active faults"},
 		{typed: "fault --list", meant: "faults"},
 		{typed: "unpause|resume $NODES .", meant: "heal"},
 		{typed: "fault heal", meant: "heal"},
-		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all"},
+		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all", reason: "heal ends faults"},
 		{typed: "fault|faults --clear|--heal|--reset", meant: "heal all"},
 		{typed: "clear-faults|recover|repair|restore .", meant: "heal all"},
 		{typed: "resume|resume-network|restart-network .", meant: "start-network --resume"},
@@ -115,7 +119,7 @@ func argumentRows() []row {
 		{typed: "send-message $N .", meant: "* $N -", reason: "give a text, or - to send the lines of standard input"},
 		{typed: "send-message $A $B $TIME .", meant: "* $A $B --wait --timeout $TIME"},
 		{typed: "send-message $N --stdin", meant: "* $N -"},
-		{typed: "send-message all|any|random $A", meant: "* 1 $A", reason: "a message spreads from one node to all"},
+		{typed: "send-message all|any|random $A", meant: "* 1 $A", reason: "choose one node as the origin, such as 1"},
 		{typed: "send-message $TEXT $N .", meant: "* $N $TEXT", reason: nodeIsFirst},
 		{typed: "send-message $TEXT .", meant: "* 1 $TEXT", reason: nodeIsFirst},
 		{typed: "get-messages $A --unread|--new", meant: "* $A unread"},
@@ -145,7 +149,7 @@ func argumentRows() []row {
 		{typed: "trace $A --plot|--output $FILE", meant: "plot $FILE --message $A"},
 		{typed: "plot --output|--out|--file|--plot $FILE", meant: "* $FILE"},
 		{typed: "plot $FILE --output svg|png|pdf|dot|graphml", meant: "* $FILE"},
-		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE"},
+		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE", reason: "plot writes a file"},
 		{typed: "diagnose --logs|--dir|--file $A", meant: "* $A"},
 		{typed: topologyCommands + " --file|--graph|--edges|--graph-file $FILE", meant: "* $FILE"},
 	}
@@ -191,7 +195,7 @@ func flagRows() []row {
 		{typed: "* --num-messages|--count|-m $N", meant: "* --messages $N"},
 		{typed: "* --source|--origin|--sender $A", meant: "* --from $A"},
 		{typed: "* --trials|--repeat|--repeats|--repetitions|--iterations|--reps|--seeds $N", meant: "* --runs $N"},
-		{typed: "* --rounds|--max-rounds|--cycles|--steps $N", meant: "* --synchronous --until $N"},
+		{typed: "* --rounds|--max-rounds|--cycles|--steps $N", meant: "* --synchronous --until $N", reason: inRounds},
 		{typed: "* --duration|--time|--for|--time-limit|--max-time|--timeout $A", meant: "* --until $A"},
 		{typed: "* --until|--time|--for|--time-limit $A", meant: "* --duration $A"},
 		{typed: "* --duration|--until|--time $A", meant: "* --for $A"},
@@ -223,8 +227,8 @@ func valueRows() []row {
 		{typed: "* --output|--out|--save|--export|--chart|--graph|--draw $IMAGE", meant: "* --plot $IMAGE"},
 		{typed: "* --plot", meant: "* --plot plot.svg"},
 		{typed: "* --output csv|yaml", meant: "* -o json", reason: "the format for programs is JSON"},
-		{typed: "* --metric|--metrics rounds", meant: "* --metrics t_last --synchronous"},
-		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous"},
+		{typed: "* --metric|--metrics rounds", meant: "* --metrics t_last --synchronous", reason: inRounds},
+		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous", reason: inRounds},
 	}
 }
 

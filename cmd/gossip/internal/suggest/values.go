@@ -16,6 +16,7 @@ const number = `(\d+(?:\.\d+)?)`
 var (
 	foreignRange     = lazyre.New(`^` + number + `([a-zA-Z%]*)(?:-|\.\.\.|:)(\d[\w.%:]*)$`)
 	rangeWithoutStep = lazyre.New(`^` + number + `([a-zA-Z%]*)\.\.` + number + `([a-zA-Z%]*)$`)
+	unitOnlyOnStep   = lazyre.New(`\.\.` + number + `:` + number + `([a-zA-Z%]+)$`)
 	thousands        = lazyre.New(`^\d{1,3}([,_]\d{3})+$`)
 	multiple         = lazyre.New(`\b` + number + `([kKM])\b`)
 	bareNumbers      = lazyre.New(`^` + number + `((,|\.\.|:)` + number + `)*$`)
@@ -58,7 +59,11 @@ func respellValue(r refusal) (candidates []candidate) {
 	return candidates
 }
 
-func respellRange(value string) string { return foreignRange().ReplaceAllString(value, "$1$2..$3") }
+// respellRange turns 1-5 into 1..5, and 0:50:10% into 0..50%:10%.
+func respellRange(value string) string {
+	value = foreignRange().ReplaceAllString(value, "$1$2..$3")
+	return unitOnlyOnStep().ReplaceAllString(value, "..$1$3:$2$3")
+}
 
 func shortenTimeUnits(value string) string {
 	return longTimeUnit().ReplaceAllString(value, "$1$2$3$4$5")
