@@ -102,7 +102,8 @@ func (o plotOptions) parse(c *cli, args []string) (graphFile, error) {
 	isExport := file.export != ""
 	if isExport && o.message != "" {
 		return file, problem.Usagef("--message requires an image format, but %q is graph data", file.path).
-			WithHint("use .svg, .png or .pdf, or export the tree with gossip trace -o dot " + text.ShellArgument(o.message))
+			WithHint("use .svg, .png or .pdf, or export the tree with gossip trace -o dot " +
+				text.ShellArgument(o.message))
 	}
 	if isExport && o.header != (headings{}) {
 		return file, problem.Usagef("--title and --subtitle require an image format, but %q is graph data", file.path).

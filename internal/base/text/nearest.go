@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// IsTypo reports whether a word is a name with one wrong, missing or extra letter, or with two neighbors swapped. A long
-// word may have two such mistakes. Short words that differ more, such as churn and chart, are different words.
+// IsTypo reports whether a word is a name with one wrong, missing or extra letter, or with two letters swapped. A
+// long word may have two such mistakes. Short words that differ more, such as churn and chart, are different words.
 func IsTypo(word, name string) bool {
 	const shortest, long = 3, 7
 	word = strings.ToLower(word)

@@ -216,7 +216,7 @@ func flagRows() []row {
 		{typed: "stop-network|remove-node|fault --force|--yes|-f|-y", meant: "*", reason: "no confirmation is needed"},
 		{typed: "stop-network|remove-node --graceful", meant: "*", reason: "nodes always shut down in good order"},
 		{typed: "start-network --detach|--background|--daemon|-d", meant: "*", reason: "nodes run in the background"},
-		{typed: "* --quiet|-q", meant: "*", reason: "the result goes to standard output, and all else to standard error"},
+		{typed: "* --quiet|-q", meant: "*", reason: "only the result goes to standard output"},
 		{typed: "simulate|run --verbose|-v", meant: "* --metrics all"},
 	}
 }
