@@ -71,6 +71,13 @@ command. Below, n is the number of nodes, which -n sets, and a parameter in brac
 		help += "\n" + topologyEntry(kind)
 	}
 
+	help += "\nJSON and CSV have shorter names for these kinds, which commands accept too:\n\n"
+	for _, kind := range topology.Kinds() {
+		if usual := topology.UsualName(kind.Name); usual != kind.Name {
+			help += entry(kind.Name, usual)
+		}
+	}
+
 	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
 		help+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
 }

@@ -11,7 +11,7 @@ import (
 const (
 	maxChecks      = 200
 	maxCorrections = 10 // in one line
-	maxOmitted     = 2  // flags; without more of them, little remains of what the user has asked for
+	maxOmitted     = 2  // flags; if more are left out, little remains of what the user has asked for
 	maxCommands    = 3
 )
 
