@@ -30,7 +30,11 @@ func commandAliases() map[string][]string {
 func expandFlagAliases(root *cobra.Command, args []string) []string {
 	if len(args) > 1 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd) {
 		last := len(args) - 1 // the word that is being completed
-		return slices.Concat(args[:1], expandFlagAliases(root, args[1:last]), args[last:])
+		typed := args[1:last]
+		if args[last-1] == "--topology" { // complete the word as an argument
+			typed = typed[:len(typed)-1]
+		}
+		return slices.Concat(args[:1], expandFlagAliases(root, typed), args[last:])
 	}
 
 	line := cmdline.Parse(root, args)

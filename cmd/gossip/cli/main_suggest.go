@@ -21,8 +21,8 @@ import (
 
 // This file adds the command that the user has probably meant to the hint of an error.
 
-// suggestionTimeout limits the delay of an error if checking a command line is slow, as it is with a huge graph file.
-const suggestionTimeout = 10 * time.Second
+// suggestionTimeout limits the delay of an error if a check blocks, as it does if a scenario file names a pipe.
+const suggestionTimeout = time.Minute
 
 // addSuggestion returns the hint of an error, with corrected command lines if there are any.
 func (c *cli) addSuggestion(ctx context.Context, err error, report errorReport) string {
@@ -49,17 +49,20 @@ func (c *cli) addSuggestion(ctx context.Context, err error, report errorReport) 
 }
 
 // canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
-// and a hint shows control characters escaped.
+// a large file would delay the error, and a hint shows control characters escaped.
 func canRepeat(args []string) bool {
-	const maxLength = 2000
+	const maxLength, maxFileSize = 2000, 10 << 20
 	line := strings.Join(args, " ")
 
-	isPipe := func(arg string) bool {
+	isReadOnce := func(arg string) bool {
 		path := arg[strings.Index(arg, "=")+1:]
 		info, err := os.Stat(path)
-		return err == nil && !info.Mode().IsRegular() && !info.IsDir()
+		if err != nil || info.IsDir() {
+			return false
+		}
+		return !info.Mode().IsRegular() || info.Size() > maxFileSize
 	}
-	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isPipe)
+	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isReadOnce)
 }
 
 // program describes the commands to package suggest. Call release when the description is no longer needed.
