@@ -35,15 +35,18 @@ func (s Section) usualReasons() []Reason {
 		return []Reason{{Advise, "its formulas count packets, whatever they contain"}}
 	case LinkSection:
 		return []Reason{{Advise, "its formulas model only the loss and the latency of links"}}
+
 	case WorkloadSection:
 		return []Reason{
 			{StartNetwork, "it only starts the nodes; gossip send-message and gossip bench publish messages"},
 			{Advise, "it chooses the workload of its simulations itself"},
 		}
+
 	case StorageSection:
 		return []Reason{{Measuring | Advise, "its nodes store data only for the length of a run"}}
 	case RunSection:
 		return []Reason{{StartNetwork, "it starts one network, which runs until gossip stop-network"}}
+
 	case OutputSection:
 		return []Reason{
 			{Compare, "it prints one fixed table of the metrics that both sides measure"},

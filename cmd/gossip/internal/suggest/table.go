@@ -59,6 +59,7 @@ func commandRows() []row {
 		{typed: "link|reconnect|add-peer|add-link|add-edge", meant: "connect"},
 		{typed: "unlink|remove-peer|remove-link|remove-edge", meant: "disconnect"},
 		{typed: "rewire|restructure|set-topology", meant: "restructure-network"},
+
 		{typed: "inject|inject-fault|chaos", meant: "fault"},
 		{typed: "latency|delay $A", meant: "fault --latency $A"},
 		{typed: "loss $A", meant: "fault --loss $A"},
@@ -69,7 +70,7 @@ func commandRows() []row {
 		{typed: "fault packet loss $A .", meant: "* --loss $A"},
 		{typed: "fault list|ls|show|status", meant: "faults", reason: "faults lists the active faults"},
 		{typed: "fault --list", meant: "faults"},
-		{typed: "unpause|resume $NODES .", meant: "heal"},
+		{typed: "unpause|resume $NODES .", meant: "heal pause $NODES"},
 		{typed: "fault heal", meant: "heal"},
 		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all", reason: "heal ends faults"},
 		{typed: "fault|faults --clear|--heal|--reset", meant: "heal all"},
@@ -114,6 +115,8 @@ func argumentRows() []row {
 	return []row{
 		{typed: nodeCommands + " --node|--nodes|--from|--to|--id|-n $A", meant: "* $A"},
 		{typed: "send-message|get-messages|list-peers|logs 0", meant: "* 1", reason: "node IDs begin at 1"},
+
+		// Sending messages.
 		{typed: "send-message $A " + textFlags + " $B", meant: "* $A $B"},
 		{typed: "send-message|trace . --id|" + textFlags + " $A", meant: "* $A"},
 		{typed: "send-message $N .", meant: "* $N -", reason: "give a text, or - to send the lines of standard input"},
@@ -122,6 +125,8 @@ func argumentRows() []row {
 		{typed: "send-message all|any|random $A", meant: "* 1 $A", reason: "choose one node as the origin, such as 1"},
 		{typed: "send-message $TEXT $N .", meant: "* $N $TEXT", reason: nodeIsFirst},
 		{typed: "send-message $TEXT .", meant: "* 1 $TEXT", reason: nodeIsFirst},
+
+		// Reading messages and peers.
 		{typed: "get-messages $A --unread|--new", meant: "* $A unread"},
 		{typed: "get-messages $A --read", meant: "* $A read"},
 		{typed: "get-messages $A --all", meant: "* $A all"},
@@ -133,6 +138,8 @@ func argumentRows() []row {
 		{typed: "list-peers $A $NODES .", meant: "list-nodes", reason: allPeers},
 		{typed: "list-peers all .", meant: "list-nodes", reason: allPeers},
 		{typed: "list-peers . --all|-a", meant: "list-nodes", reason: allPeers},
+
+		// Changing the network.
 		{typed: "add-node $N", meant: "*", reason: "add-node adds one node, and chooses its ID"},
 		{typed: "stop-network all", meant: "* --all"},
 		{typed: "stop-network $TEXT", meant: "* -N $TEXT"},
@@ -145,6 +152,8 @@ func argumentRows() []row {
 		{typed: "fault $A --node|--nodes $NODE", meant: "* $A $NODE"},
 		{typed: "fault $A --percent $N", meant: "* $A $N%"},
 		{typed: "fault --type|--kind $A", meant: "* $A"},
+
+		// Traces, plots and files.
 		{typed: "trace --last|--latest", meant: "*"},
 		{typed: "trace $A --plot|--output $FILE", meant: "plot $FILE --message $A"},
 		{typed: "plot --output|--out|--file|--plot $FILE", meant: "* $FILE"},
@@ -175,6 +184,7 @@ func flagRows() []row {
 		{typed: "* --config|-c|-f $FILE", meant: "* --scenario $FILE"},
 		{typed: "* --set|--option|--parameter $A", meant: "* --param $A"},
 		{typed: "* -s $N", meant: "* --seed $N"},
+
 		{typed: "* --port|--base-port|--port-base|--start-port|-p $N", meant: "* --ports-origin $N", reason: ports},
 		{typed: "* --port|-p $N", meant: "* --listen 127.0.0.1:$N"},
 		{typed: "* --addr|--address|--bind $A", meant: "* --listen $A"},
@@ -191,6 +201,7 @@ func flagRows() []row {
 		},
 		{typed: "advise " + faultFlags + " $A", meant: "* --crash $A"},
 		{typed: "* " + faultFlags + " $A", meant: "* --fault 'crash $A'"},
+
 		{typed: "* --message-size|--msg-size|--payload|--payload-size|--block-size $A", meant: "* --size $A"},
 		{typed: "* --num-messages|--count|-m $N", meant: "* --messages $N"},
 		{typed: "* --source|--origin|--sender $A", meant: "* --from $A"},
@@ -199,6 +210,7 @@ func flagRows() []row {
 		{typed: "* --duration|--time|--for|--time-limit|--max-time|--timeout $A", meant: "* --until $A"},
 		{typed: "* --until|--time|--for|--time-limit $A", meant: "* --duration $A"},
 		{typed: "* --duration|--until|--time $A", meant: "* --for $A"},
+
 		{typed: "* --coverage $A", meant: "* --reliability $A", reason: "the goal is the chance to reach all nodes"},
 		{typed: "* --detect-within|--detection-time|--detection $A", meant: "* --detect $A"},
 		{typed: "* --false-positives|--false-positive-rate $A", meant: "* --false-alarms $A"},
@@ -248,6 +260,7 @@ func valueSynonyms() map[string][]row {
 		{typed: "packets", meant: "messages"},
 		{typed: "bytes|bandwidth", meant: "payload_bytes"},
 	}
+
 	return map[string][]row{
 		"metric":  metrics,
 		"metrics": metrics,

@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/measure"
 	"gossip/internal/test/testenv"
+	"gossip/topology"
 )
 
 func TestMain(m *testing.M) { os.Exit(testenv.Run(m)) }
@@ -58,4 +60,24 @@ func TestRowsMeanCommandsAndFlagsThatExist(t *testing.T) {
 			assert.Contains(t, strings.Fields(row.typed+" $VALUE"), name, row.meant)
 		}
 	}
+}
+
+func TestSynonymsMeanNamesThatExist(t *testing.T) {
+	for _, row := range valueSynonyms()["metrics"] {
+		_, exists := measure.LookupMetric(row.meant)
+		assert.True(t, exists, row.meant)
+	}
+	for _, kind := range []string{Protocol, Preset} {
+		for _, row := range valueSynonyms()[kind] {
+			assert.Equal(t, kind, KindOf(row.meant), row.meant)
+		}
+	}
+
+	unmatched := topologyParamSynonyms()
+	for _, kind := range topology.Kinds() {
+		for _, p := range kind.Params {
+			delete(unmatched, p.Name)
+		}
+	}
+	assert.Empty(t, unmatched)
 }
