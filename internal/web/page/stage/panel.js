@@ -26,10 +26,12 @@ export class Figures {
   /**
    * @param {HTMLElement} table with a head and a body
    * @param {HTMLElement} box for the charts
+   * @param {(t: number) => void} [seek] moves the playback to a time in µs
    */
-  constructor(table, box) {
+  constructor(table, box, seek) {
     this.table = new MetricsTable(table);
     this.box = box;
+    this.seek = seek;
   }
 
   /**
@@ -159,7 +161,8 @@ export class Figures {
    */
   #chart(sides, title, lines, options, end = this.#range.end) {
     const times = this.#times(end);
-    const chart = new Chart(this.box, title, { lines, unit: unitFor(sides[0].recording, end), ...options });
+    const unit = unitFor(sides[0].recording, end);
+    const chart = new Chart(this.box, title, { lines, unit, onseek: this.seek, ...options });
     chart.set(times, ...lines.map((line) => times.map(line.value)));
     chart.box.style.setProperty('--zoom', (this.#range.end - times[0]) / (end - times[0]));
     return chart;
