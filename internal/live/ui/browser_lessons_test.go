@@ -29,6 +29,7 @@ func testLessons(t *testing.T, ctx context.Context) {
 		"conflicting writes merge": mergeWrites,
 		"a false suspicion":        restOnAFalseSuspicion,
 		"in a saved page":          takeASavedLesson,
+		"back and forward":         walkTheHistory,
 		"a double click":           doubleClickForTheAnswer,
 		"a task with an origin":    chooseAnOrigin,
 		"a task in a saved page":   solveASavedTask,
@@ -99,6 +100,36 @@ func takeALessonByKeyboard(p tab) {
 	assert.Contains(p, p.text("#lesson-text"), "Correct predictions: 1 of 2.", "after a reload")
 	p.click("#step-on")
 	expectStep(p, "5", "Step 1 of 3")
+}
+
+// walkTheHistory uses the browser's back and forward buttons. Each step is one entry, whatever is done in it.
+func walkTheHistory(p tab) {
+	back := func() { value[bool](p, "history.back() ?? true") }
+	forward := func() { value[bool](p, "history.forward() ?? true") }
+
+	p.open("show=lesson&lesson=10&step=1")
+	expectStep(p, "10", "Step 1 of 3")
+	p.click("#all-lessons")
+	p.click("#lessons [value='1']")
+	expectStep(p, "1", "Introduction 1 of 4")
+	p.click("#step-on")
+	expectStep(p, "1", "Introduction 2 of 4")
+	p.press("nnk") // crashes node 2
+	p.expect("%s.checkVisibility()", element("#run-changed"))
+
+	back()
+	expectStep(p, "1", "Introduction 1 of 4")
+	back()
+	expectStep(p, "10", "Step 1 of 3")
+	pickNodes(p, 2)
+	finishRun(p)
+
+	forward()
+	expectStep(p, "1", "Introduction 1 of 4")
+	assert.False(p, value[bool](p, "quiz.checkVisibility()"), "the task is gone")
+	forward()
+	expectStep(p, "1", "Introduction 2 of 4")
+	assert.False(p, value[bool](p, "gossip.settings.has('fault')"), "a step starts as the lesson has it")
 }
 
 func takeALessonOnAPhone(p tab) {

@@ -59,6 +59,7 @@ func TestLongTheSite(t *testing.T) {
 	p.prefer("dark", "reduce")
 
 	takeATeachersLesson(p)
+	walkTheHistory(p)
 	makeTheSameRuns(p)
 	experimentInTheSite(p)
 

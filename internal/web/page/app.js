@@ -61,6 +61,8 @@ const page = {
   onframe() {}, // called with the time after each drawn moment
   /** @type {() => void} called when the theme may have changed */
   onrestyle() {},
+  /** @type {() => unknown} called when the browser's back or forward button has led to other settings */
+  onhistory: () => loadAddress(),
   /** @type {(() => Promise<import('./base/backend.js').Saved>) | undefined} replaces the runs in a saved page */
   contentToSave: undefined,
   choose: (node) => choose(page, node),
@@ -100,7 +102,7 @@ async function load(settings, at = 0, { titles = [], play = false, layout = '' }
   page.settings = withDefaults(settings);
   ['at', 'node'].forEach((name) => page.settings.delete(name));
   isAtLink &&= page.sides.length === 0;
-  const isStep = page.simulated && mode !== 'lesson' && location.search !== `?${page.settings}`;
+  const isStep = page.simulated && isOtherStep(page.settings);
   try {
     const recordings = await Promise.all(runsOf(page.settings).map(async ({ flags, differences }, i) => {
       const data = await ask('/run', flags, signal);
@@ -131,6 +133,29 @@ async function load(settings, at = 0, { titles = [], play = false, layout = '' }
     fail(error);
     return false;
   }
+}
+
+/**
+ * @param {URLSearchParams} settings
+ * @returns {boolean} whether they and the address are different steps of the browser's history. In a lesson, faults
+ *   and picks belong to the step in which they were made.
+ */
+function isOtherStep(settings) {
+  const address = new URLSearchParams(location.search);
+  if (mode === 'lesson') {
+    return ['lesson', 'step'].some((name) => address.get(name) !== settings.get(name));
+  }
+  return String(address) !== String(settings);
+}
+
+/**
+ * loadAddress shows the runs that the address has.
+ * @returns {Promise<boolean | undefined>} see load
+ */
+function loadAddress() {
+  const network = (settings) => [...withDefaults(settings)].filter(([name]) => name !== 'fault').join('&');
+  const isSame = network(location.search) === network(page.settings); // then only a fault is taken back
+  return load(location.search, isSame ? page.player.t : 0, { titles: isSame ? page.titles : [] });
 }
 
 /**
@@ -335,12 +360,9 @@ addEventListener('unhandledrejection', (event) => {
   fail(event.reason);
 });
 addEventListener('popstate', () => {
-  if (!page.simulated) {
-    return;
+  if (page.simulated && isOtherStep(page.settings)) {
+    page.onhistory();
   }
-  const network = (settings) => [...withDefaults(settings)].filter(([name]) => name !== 'fault').join('&');
-  const isSame = network(location.search) === network(page.settings); // then only a fault is taken back
-  load(location.search, isSame ? page.player.t : 0, { titles: isSame ? page.titles : [] });
 });
 listen(page);
 restyle();

@@ -120,6 +120,10 @@ class Lessons {
     };
     find('restore-run').onclick = () => this.show(this.screen);
     page.onframe = () => this.follow();
+    page.onhistory = () => {
+      const address = new URLSearchParams(location.search);
+      return this.open(address.get('lesson'), address.get('step'));
+    };
     page.onrestyle = () => {
       this.linkExperiment();
       this.task?.showPicks();
