@@ -82,7 +82,7 @@ const modes = {
   saved: () => show(saved.recordings),
 };
 
-const figures = new Figures(find('numbers'), find('charts'));
+const figures = new Figures(find('numbers'), find('charts'), seek);
 const histories = [new History(seek), new History(seek)];
 let request = new AbortController();
 let latest; // sides that show was called for
