@@ -6,11 +6,15 @@ import (
 	"math"
 )
 
-// TraceRequest is the payload of /TRACE. It selects one message by its ID, or all messages whose text equals Text. If
-// both fields are empty, it selects the latest messages.
+// TraceRequest is the payload of /TRACE. It selects one message by its ID or by its origin and time, or all messages
+// whose text equals Text. If all fields are empty, it selects the latest messages.
 type TraceRequest struct {
 	ID   string `json:"id,omitempty"`
 	Text string `json:"text,omitempty"`
+
+	// Nodes of release 0.2.0 and earlier ignore these two fields.
+	Origin int   `json:"origin,omitempty"`
+	TimeNS int64 `json:"time_ns,omitempty"`
 }
 
 // TraceReply is the reply to /TRACE.

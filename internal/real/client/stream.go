@@ -4,9 +4,12 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"time"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
 
@@ -164,6 +167,25 @@ func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 		return wire.TraceReply{}, err
 	}
 	return reply, nil
+}
+
+// TraceKey returns the message with a key, and whether the node holds it.
+func (c *Client) TraceKey(ctx context.Context, key gossip.Key) (_ wire.TracedMessage, isHeld bool, _ error) {
+	messages, err := c.Trace(ctx, wire.TraceRequest{Origin: int(key.Origin), TimeNS: key.Time})
+	for _, m := range messages {
+		if m.Origin == int(key.Origin) && m.TimeNS == key.Time {
+			return m, true, nil
+		}
+	}
+
+	// A node of an earlier release ignores the key, and replies with its latest messages.
+	if len(messages) == wire.MaxTraced {
+		node := c.identity.Node
+		err = fmt.Errorf("node %d runs an earlier release of gossip, which shows only its latest %d messages",
+			node, wire.MaxTraced)
+		err = problem.WithHint(err, restartHint(node))
+	}
+	return wire.TracedMessage{}, false, err
 }
 
 // Deliveries returns the first arrival of each message, in order, from the given position on.

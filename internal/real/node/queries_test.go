@@ -43,6 +43,13 @@ func TestTraceByIDAndByText(t *testing.T) {
 			last = a.AtNS
 		}
 
+		traced, err = c.Trace(ctx(t), wire.TraceRequest{Origin: 1, TimeNS: m.TimeNS})
+		require.NoError(t, err)
+		assert.Equal(t, []wire.TracedMessage{m}, traced, "by its origin and time")
+		traced, err = c.Trace(ctx(t), wire.TraceRequest{Origin: 2, TimeNS: m.TimeNS})
+		require.NoError(t, err)
+		assert.Empty(t, traced, "with another origin")
+
 		traced, err = c.Trace(ctx(t), wire.TraceRequest{Text: "again"})
 		require.NoError(t, err)
 		require.Len(t, traced, wire.MaxTraced, "the latest of them")
@@ -63,6 +70,7 @@ func TestTraceByIDAndByText(t *testing.T) {
 			`/TRACE:{"id":"a"}`:   "no underscore",
 			`/TRACE:{"id":"a_b"}`: "invalid time",
 			`/TRACE:["a_7"]`:      "invalid JSON",
+			`/TRACE:{"origin":1}`: "origin and time_ns together",
 		} {
 			assert.Contains(t, failure(t, talk(t, nw.nodes[1].addr, request)), want)
 		}

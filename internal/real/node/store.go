@@ -112,22 +112,46 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 		return invalid(err)
 	}
 
-	text := query.Text
-	var ns int64
-	if query.ID != "" {
-		var err error
-		if text, ns, err = gossip.ParseID(query.ID); err != nil {
-			return invalid(err)
-		}
+	found, parts, err := n.selectTraced(query)
+	if err != nil {
+		return invalid(err)
 	}
 
-	found, parts := n.tracedRecords(text, ns)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
 	w.List(len(found), ",", func(i int) { w.Traced(found[i]) })
 	w.TracedParts(parts)
 	fmt.Fprintln(w, "}")
 	return nil
+}
+
+// selectTraced returns the messages that a request selects, oldest first, and their parts.
+func (n *Node) selectTraced(query wire.TraceRequest) (found []gossip.Record, parts []wire.TracedParts, _ error) {
+	if query.ID != "" {
+		text, ns, err := gossip.ParseID(query.ID)
+		if err != nil {
+			return nil, nil, err
+		}
+		found, parts = n.tracedRecords(text, ns)
+		return found, parts, nil
+	}
+	if query.Origin == 0 && query.TimeNS == 0 {
+		found, parts = n.tracedRecords(query.Text, 0)
+		return found, parts, nil
+	}
+
+	if query.Origin < 1 || query.Origin > gossip.MaxNodeID || query.TimeNS < 1 || query.Text != "" {
+		return nil, nil, errors.New("/TRACE takes origin and time_ns together, both positive, and without a text")
+	}
+	n.do(func(d *driver) {
+		store := d.core.Store()
+		key := gossip.Key{Origin: gossip.NodeID(query.Origin), Time: query.TimeNS}
+		if at, isHeld := store.Find(key); isHeld {
+			found = append(found, store.At(at))
+		}
+		parts = d.tracedParts(found, key.Time)
+	})
+	return found, parts, nil
 }
 
 // tracedRecords returns the latest messages that match a text and a time (Unix ns), oldest first, and their parts. If

@@ -1,0 +1,106 @@
+package ui
+
+import (
+	"cmp"
+	"math"
+	"net/http"
+	"slices"
+	"time"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/live/observe"
+	"gossip/internal/web/recording"
+)
+
+// replay is the recording of some messages of a running network.
+type replay struct {
+	recording.Recording
+	Traces []traceSummary `json:"traces"` // one for each of Recording.Messages
+}
+
+// traceSummary has the figures that gossip trace prints for a message.
+type traceSummary struct {
+	messageKey
+	Rows [][]string `json:"rows"` // a label and a value in each
+}
+
+// newReplay returns the replay of messages that have the same topic. See addTraced for notBeforeNS.
+func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.Traced, notBeforeNS int64) replay {
+	r := replay{Recording: restingNetwork(rec, withRemovedNodes(nodes, messages))}
+	setTopic(&r.Recording, messages[0].Topic, rec)
+	addTraced(&r.Recording, messages, max(notBeforeNS, entryNS(rec, messages)), rec.LongestLatency())
+
+	for i, m := range messages { // addTraced has sorted them
+		r.Messages[i].Text = shownText(m.Text)
+		_, timeNS, _ := gossip.ParseID(m.ID) // the ID is from a node, and so is valid
+		r.Traces = append(r.Traces, traceSummary{messageKey{m.Origin, timeNS}, m.SummaryTable(textPage(rec)).Rows()})
+	}
+	return r
+}
+
+// withRemovedNodes returns the nodes of a network, and as dead nodes the others that are on a path of a message. The
+// result is ascending by ID.
+func withRemovedNodes(nodes []cluster.NodeInfo, messages []observe.Traced) []cluster.NodeInfo {
+	isListed := make(map[int]bool)
+	for _, node := range nodes {
+		isListed[node.ID] = true
+	}
+
+	all := slices.Clone(nodes)
+	for _, m := range messages {
+		for _, id := range m.NodesOnPaths() {
+			if !isListed[id] {
+				isListed[id] = true
+				all = append(all, cluster.NodeInfo{ID: id, State: cluster.NodeDead})
+			}
+		}
+	}
+
+	slices.SortFunc(all, func(a, b cluster.NodeInfo) int { return cmp.Compare(a.ID, b.ID) })
+	return all
+}
+
+// entryNS returns a time just before the first of some messages entered the network, in Unix ns.
+func entryNS(rec record.Network, messages []observe.Traced) int64 {
+	first := int64(math.MaxInt64)
+	for _, m := range messages {
+		arrivalNS := m.AcceptedNS
+		if len(m.Deliveries) > 0 {
+			arrivalNS += m.Deliveries[0].TimeNS
+		}
+		first = min(first, observe.SentNS(rec.CreatedNS, m.AcceptedNS, arrivalNS))
+	}
+	return first - int64(time.Millisecond) // leaves time to show the first packet arriving
+}
+
+// traceMessage replies with the replay of a message from a list.
+func (o Options) traceMessage(r *http.Request) (replay, error) {
+	var source messageSource
+	if err := readRequest(r, &source, `"origin", "time_ns" and "holder"`); err != nil {
+		return replay{}, err
+	}
+
+	network, nodes, err := o.surveyNetwork(r.Context())
+	if err != nil {
+		return replay{}, problem.AsUsage(err)
+	}
+
+	key := gossip.Key{Origin: gossip.NodeID(source.Origin), Time: source.TimeNS}
+	message, isHeld, err := observe.TraceKey(r.Context(), network, source.Holder, key)
+	if err != nil {
+		return replay{}, problem.AsUsage(err)
+	}
+	if !isHeld {
+		return replay{}, problem.Usagef("node %d no longer holds the message", source.Holder).
+			WithHint("choose a message from the current list")
+	}
+
+	traced, err := observe.Trace(r.Context(), network, message.ID)
+	if err != nil {
+		return replay{}, problem.AsUsage(err)
+	}
+	return newReplay(network.RecordWith(nodes), nodes, []observe.Traced{traced}, 0), nil
+}
