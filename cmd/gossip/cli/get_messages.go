@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
@@ -169,22 +167,10 @@ func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *c
 		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.timeRepeats)
 		p.Printf("\n• %s%s\n", line, observe.MessageSuffix(m.Topic, m.IsUrgent))
 		for path := range m.SelectPaths(o.selection()) {
-			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))
-			if p.HasLabels(path) {
-				p.Printf("    %s\n", labeledPath(p, path))
-			}
+			p.Printf("  ↳ %s\n", strings.Join(observe.PathLines(p, path), "\n    "))
 		}
 	})
 	return count, err
-}
-
-// labeledPath writes a path with the names of its nodes.
-func labeledPath(p text.Page, path []int) string {
-	words := make([]string, len(path))
-	for i, id := range path {
-		words[i] = p.Paint(id, cmp.Or(p.NodeLabel(id), strconv.Itoa(id)))
-	}
-	return strings.Join(words, " ➜ ")
 }
 
 // stamped adds a timestamp to a text. count, the number of times that -t was given, selects the format.

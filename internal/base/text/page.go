@@ -46,6 +46,9 @@ type Table struct {
 // Row appends a row. Its cells must be printable.
 func (t *Table) Row(cells ...string) { t.rows = append(t.rows, cells) }
 
+// Rows returns the cells of each row.
+func (t *Table) Rows() [][]string { return t.rows }
+
 // Fits reports whether the table fits into Width, without a second table and without a wrapped cell.
 func (t *Table) Fits() bool {
 	total := 0

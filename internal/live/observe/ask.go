@@ -193,23 +193,27 @@ func (t PeerTree) WriteText(p text.Page) error {
 // writePeers writes a list of peers, each followed by its own peers, indented.
 func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
 	for _, peer := range peers {
-		suffix := ""
-		if label := p.NodeLabel(peer.ID); label != "" {
-			suffix = " " + label
-		}
-		if t.showsDirections && peer.Direction != "" {
-			suffix += " " + text.Printable(string(peer.Direction))
-		}
-		if peer.IsDown {
-			suffix += " (link down)"
-		}
-		if peer.Shown {
-			suffix += " …"
-		}
-
-		p.Printf("%s* %s (%s)%s\n", indent, p.Name(peer.ID), peer.Addr, suffix)
+		p.Printf("%s* %s\n", indent, t.PeerText(p, peer))
 		t.writePeers(p, peer.Peers, indent+"  ")
 	}
+}
+
+// PeerText returns the line of one peer of the tree, such as "Gossip-Node-7 (127.0.0.1:7007)".
+func (t PeerTree) PeerText(p text.Page, peer *Peer) string {
+	line := fmt.Sprintf("%s (%s)", p.Name(peer.ID), peer.Addr)
+	if label := p.NodeLabel(peer.ID); label != "" {
+		line += " " + label
+	}
+	if t.showsDirections && peer.Direction != "" {
+		line += " " + text.Printable(string(peer.Direction))
+	}
+	if peer.IsDown {
+		line += " (link down)"
+	}
+	if peer.Shown {
+		line += " …"
+	}
+	return line
 }
 
 // addLevels extends the tree to the given depth. If a node occurs several times, its peers are listed only at the

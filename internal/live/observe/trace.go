@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -117,6 +118,22 @@ func askAllForMessage(ctx context.Context, network *cluster.Network, query strin
 		return r
 	})
 	return replies, dead
+}
+
+// NodesOnPaths returns the IDs of the nodes that any recorded copy has visited, ascending. They include nodes that
+// have since been removed.
+func (t *Traced) NodesOnPaths() []int {
+	isOnPath := make(map[int]bool)
+	var path []gossip.NodeID // a buffer that is reused for each path
+	for _, node := range t.Live {
+		for _, a := range node.Arrivals {
+			path = a.Path.AppendIDs(path[:0])
+			for _, id := range path {
+				isOnPath[int(id)] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(isOnPath))
 }
 
 // Notes says what the trace lacks.

@@ -28,7 +28,7 @@ func (t Traced) WriteText(p text.Page) error {
 	})
 
 	p.Printf("\n")
-	summaryErr := t.summary(p).Write(p)
+	summaryErr := t.SummaryTable(p).Write(p)
 	opinionsErr := t.Opinions.WriteText(p)
 	return errors.Join(summaryErr, opinionsErr)
 }
@@ -93,7 +93,8 @@ func sendersText(p text.Page, copies []Copy) string {
 	return senders
 }
 
-func (t *Traced) summary(p text.Page) *text.Table {
+// SummaryTable returns the figures that follow the tree. Each row has a label and a value.
+func (t *Traced) SummaryTable(p text.Page) *text.Table {
 	table := new(text.Table)
 	counted := text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic))
 	coverage := fmt.Sprintf("%d of %s (%s)", t.Reached, counted, text.Percent(t.Reached, t.Nodes))
