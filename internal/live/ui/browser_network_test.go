@@ -11,6 +11,7 @@ import (
 
 // testLiveNetwork follows real processes.
 func testLiveNetwork(t *testing.T, ctx context.Context) {
+	t.Run("the README's sequence", func(t *testing.T) { followTheReadme(newTab(t, ctx, realProgram(t))) })
 	t.Run("messages", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
 	t.Run("test errors", func(t *testing.T) { followRealLearning(newTab(t, ctx, realProgram(t))) })
 	t.Run("keys", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
@@ -29,8 +30,8 @@ func expectText(p tab, selector, text string) {
 	p.expect("%s?.textContent === %q", element(selector), text)
 }
 
-// entry returns the selector for an entry in the list of the messages so far.
-func entry(label string) string { return `#sent [value="` + label + `"]` }
+// entry returns the selector for an entry in the list of the replays of values.
+func entry(label string) string { return `#writes [value="` + label + `"]` }
 
 // expectPresent waits until the picture shows the network as it is now, with these values by node.
 func expectPresent(p tab, values string) {
@@ -51,6 +52,7 @@ func followRealValues(p tab) {
 	p.expect("gossip.sides[0].recording.brokenLinks(0).length === 2")
 	gossipCommand(p, o, "set", "color", "red", "--node", "5")
 	expectText(p, "#holders", "red 2 of 6 nodes Nodes 5–6"+"green 4 of 6 nodes Nodes 1–4")
+	p.click("#write-fold summary")
 	p.click(entry("color = red, written at node 5"))
 	p.expect("gossip.player.playing")
 	assert.Equal(p, 1, value[int](p, "gossip.sides[0].recording.upToDate(0)"), "the replay begins with the write")
@@ -86,7 +88,7 @@ func followRealLearning(p tab) {
 	startNodes(p, "full", "-n", "2", "--protocol", "learning", "--param", "interval=50ms")
 	p.open("show=network")
 	p.wait(`/^Test error0\.[01]\d+ to 0\.[01]/.test(estimates.textContent)`)
-	assert.True(p, value[bool](p, "send.hidden && load.hidden"), "the network spreads no messages")
+	assert.True(p, value[bool](p, "![send, load, sent].some((part) => part.checkVisibility())"), "the network spreads no messages")
 	assert.Equal(p, []string{"Write"}, primaryButtons(p))
 }
 
@@ -102,11 +104,8 @@ func sendToRealNodes(p tab) {
 	p.prefer("light", "no-preference")
 	p.do(chromedp.EmulateViewport(390, 844))
 	p.open("show=network")
-	const top = "send.getBoundingClientRect().top + scrollY"
-	before := value[float64](p, top)
 	p.press("nn")
 	assert.Equal(p, "Node 2", p.text("#node h2"))
-	assert.Equal(p, before, value[float64](p, top), "selecting a node moves no control")
 	p.press("m")
 	p.wait("gossip.player.playing && gossip.player.t > 0")
 	p.press("[[[[") // so slow that the next message comes during this replay
@@ -116,6 +115,8 @@ func sendToRealNodes(p tab) {
 	assert.Equal(p, 8, value[int](p, "gossip.sides[0].now.has"))
 	assert.Regexp(p, "(?i)^origin of the message", p.text("#node p"))
 	assert.Equal(p, []string{"Send"}, primaryButtons(p))
+	assert.True(p, value[bool](p, "selection.getBoundingClientRect().top >= playback.getBoundingClientRect().bottom"),
+		"the card is below the time bar, and does not cover it")
 	p.checkAccessibility()
 
 	gossipCommand(p, o, "remove-node", "1") // by somebody else
@@ -127,7 +128,7 @@ func sendToRealNodes(p tab) {
 	expectText(p, "#in-force", "")
 	p.press("k")
 	expectText(p, "#nodes", "6 nodes running, 1 crashed")
-	expectText(p, "#node-now", "State: crashed")
+	p.expect("%s.textContent.endsWith(', crashed') && !peers.checkVisibility()", element("#node-address"))
 	p.press("r") // a crashed node has nothing to lose, so there is no question
 	expectText(p, "#nodes", "7 nodes running")
 }

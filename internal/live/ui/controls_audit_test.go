@@ -20,7 +20,7 @@ const auditScript = `{
     'figure canvas';
   // One handler serves all items of these, so one item is enough.
   const lists = '#answers, #sent, #all-settings .rows, #fault-list, #systems fieldset label, header :is(h1, nav), ' +
-    '.histogram';
+    '.histogram, #writes, #peers, #held';
   const reported = new Set();
 
   /**

@@ -2,10 +2,12 @@ package ui
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func operateNetwork(p tab) {
@@ -18,6 +20,7 @@ func operateNetwork(p tab) {
 	expectText(p, "#nodes", "6 nodes running")
 	sendToTopic(p)
 	sendTexts(p)
+	inspectNodes(p)
 	useCommonControls(p)
 	saveRun(p)
 	injectAndHeal(p)
@@ -25,6 +28,7 @@ func operateNetwork(p tab) {
 	replaceNodes(p)
 	writeKeys(p)
 	startLoad(p)
+	turnPages(p)
 
 	gossipCommand(p, o, "stop-network")
 	startNodes(p, "-n", "4", "--protocol", "pushsum", "--param", "interval=20ms", "--values", "uniform:50..50")
@@ -39,6 +43,15 @@ func nodeButton(key string) string {
 	return "#node [aria-keyshortcuts=" + key + "]"
 }
 
+// labeledButton returns the selector for the button of the chosen node that has this label, and no key.
+func labeledButton(p tab, label string) string {
+	p.Helper()
+	buttons := "[..." + element("#node .buttons") + ".children]"
+	index := value[int](p, fmt.Sprintf("%s.findIndex((button) => button.textContent === %q)", buttons, label))
+	require.GreaterOrEqual(p, index, 0, "there is no button %q", label)
+	return fmt.Sprintf("#node .buttons > :nth-child(%d)", index+1)
+}
+
 // expectCommand waits until an element shows a command line with the flags that address the test's network.
 func expectCommand(p tab, selector, command string) {
 	p.Helper()
@@ -51,16 +64,21 @@ func startInThePage(p tab) {
 	expectText(p, "#ended", `No network named "test" is running.`)
 	assert.Equal(p, []string{"Start the network"}, primaryButtons(p))
 	assert.False(p, value[bool](p, "play.checkVisibility() || results.checkVisibility()"))
-	expectCommand(p, "#start-command", "start-network -n 16 --protocol flood --ports-origin 0")
+	expectCommand(p, "#start-command", "start-network random-regular -n 16 --ports-origin 0")
 	p.checkAccessibility()
 
 	p.slide("#start [name=nodes]", 0)
-	expectText(p, "#process-count", "1 process")
+	expectText(p, "#start-size", "1")
+	p.click("#topologies [value=turan]")
+	expectCommand(p, "#start-command", "start-network turan 3 -n 3 --ports-origin 0")
+	p.click("#topologies [value=random-regular]")
 	p.slide("#start [name=nodes]", 4.0/63)
-	expectText(p, "#process-count", "5 processes")
+	expectText(p, "#start-size", "5")
+	p.click("#start-more summary")
 	p.pick("#start [name=protocol]", "plumtree")
 	p.pick("#start [name=membership]", "sampling") // over which plumtree cannot run
-	expectCommand(p, "#start-command", "start-network -n 5 --protocol hybrid --membership sampling --ports-origin 0")
+	expectCommand(p, "#start-command",
+		"start-network random-regular -n 5 --protocol hybrid --membership sampling --ports-origin 0")
 	assert.True(p, value[bool](p, "[...start.protocol].find(({ text }) => text === 'plumtree').disabled"))
 	_, err := p.options.StateDir.Open(p.options.Network)
 	assert.Error(p, err, "a URL starts no network")
@@ -110,12 +128,38 @@ func sendTexts(p tab) {
 	p.expect("gossip.sides[0].recording.messages.length === 0")
 
 	assert.EqualValues(p, 2, value[float64](p, "gossip.player.speed"))
+	expectText(p, "#message-total", "3")
 	p.click("#sent :nth-child(2) button")
 	expectReplay(p, "Hello", 2)
 	p.expect("gossip.player.playing")
 	p.clickAt(p.pointIn("#track", 0.1))
 	p.click("#speed")
 	p.expect("!gossip.player.playing && gossip.player.speed === 1")
+}
+
+// inspectNodes leaves no node selected.
+func inspectNodes(p tab) {
+	p.pick("#chosen-node", "3")
+	expectText(p, "#held-count", "2")
+	p.click("#held .paths button")
+	p.hover(p.pointIn("#node h2", 0.5))
+	p.expect("gossip.sides[0].view.pointedPath.at(-1) === 3") // the click has pinned the path
+
+	p.click("#peers button")
+	expectText(p, "#node h2", "Node 2")
+	p.click("#close-node")
+	p.expect("node.hidden && gossip.chosen < 0 && %s.value === ''", element("#chosen-node"))
+	p.expect("gossip.sides[0].view.pointedPath.length === 0")
+}
+
+// turnPages needs more than a page of messages at the chosen node.
+func turnPages(p tab) {
+	for _, list := range []string{"#history", "#node-holds"} {
+		p.click(list + " [name=older]")
+		p.expect("%s.textContent.startsWith('11–')", element(list+" .pager small"))
+		p.click(list + " [name=newer]")
+		p.expect("%s.textContent.startsWith('1–10 of')", element(list+" .pager small"))
+	}
 }
 
 // expectFaults waits until the list of the faults in force has exactly these.
@@ -129,6 +173,7 @@ func injectAndHeal(p tab) {
 	p.click("#partition")
 	expectFaults(p, "partition 1,2,6")
 	expectCommand(p, "#last-command", "fault 'partition 1,2,6'")
+	p.click("#fault-fold summary")
 	for _, fault := range []string{"cut 4 -> 5", "latency 1ms"} {
 		p.fill("#inject input", fault)
 		p.click("#inject button")
@@ -145,7 +190,8 @@ func injectAndHeal(p tab) {
 
 func breakANode(p tab) {
 	clickNode(p, 0, 1)
-	p.click(nodeButton("a"))
+	p.click(labeledButton(p, "More"))
+	expectDistinctKeys(p)
 	cut := p.pointIn(nodeButton("c"), 0.5)
 	p.mouseDown(cut)
 	gossipCommand(p, p.options, "fault", "cut 6 -> 1")
@@ -156,7 +202,7 @@ func breakANode(p tab) {
 	expectFaults(p, "cut 6 -> 1", "cut 2 -> 1..6", "partition 1..3")
 	p.click(nodeButton("o"))
 	p.expect("gossip.sides[0].recording.audience.conductOf(1, 0) === 'corrupt'")
-	p.click(nodeButton("d"))
+	p.click(labeledButton(p, "Make it drop messages"))
 	p.expect("gossip.sides[0].recording.audience.conductOf(1, 0) === 'drop'")
 	p.click("#heal")
 	expectFaults(p)
@@ -167,6 +213,13 @@ func breakANode(p tab) {
 	p.click(nodeButton("u"))
 	expectFaults(p)
 	expectText(p, "#nodes", "6 nodes running")
+}
+
+// expectDistinctKeys checks that no key is on two controls, of which it would operate only the first.
+func expectDistinctKeys(p tab) {
+	keys := value[[]string](p, "[...document.querySelectorAll('[aria-keyshortcuts]')].map((b) => b.ariaKeyShortcuts)")
+	slices.Sort(keys)
+	assert.Equal(p, slices.Compact(slices.Clone(keys)), keys)
 }
 
 func replaceNodes(p tab) {
@@ -189,15 +242,19 @@ func replaceNodes(p tab) {
 }
 
 func writeKeys(p tab) {
+	p.click("#write-fold summary")
 	p.pick("#write [name=node]", "2")
 	p.click("#write button")
 	p.expect("%s", element(entry("color = green, written at node 2")))
+	p.click(entry("color = green, written at node 2"))
+	p.expect("gossip.player.playing")
 	clickNode(p, 0, 4)
-	p.click(nodeButton("a"))
-	p.expect("!%s.checkVisibility()", element(nodeButton("x")))
 	p.fill("#write [name=key]", "drink")
-	p.click(nodeButton("v"))
+	p.click("#write-fold summary")
+	p.click(nodeButton("v")) // opens the fold again
 	p.expect("document.activeElement === %s", element("#write [name=value]"))
+	p.click(labeledButton(p, "Less"))
+	p.expect("!%s.checkVisibility()", element(nodeButton("v")))
 	p.fill("#write [name=value]", "milk")
 	p.click("#write button")
 	p.expect("%s", element(entry("drink = milk, written at node 6")))
@@ -208,6 +265,7 @@ func writeKeys(p tab) {
 
 // startLoad runs a load of one message to its end, and interrupts a second one.
 func startLoad(p tab) {
+	p.click("#load-fold summary")
 	p.fill("#load input", "0.1")
 	p.click("#toggle-load")
 	p.expect("said.textContent.startsWith('delivered') && %s.textContent === 'Start'", element("#toggle-load"))
@@ -238,7 +296,7 @@ func setInput(p tab) {
 
 // makeLiar lets the node that setInput has chosen lie.
 func makeLiar(p tab) {
-	p.click(nodeButton("a"))
+	p.click(labeledButton(p, "More"))
 	p.click(nodeButton("y"))
 	p.fill("#confirmation input", "7")
 	p.checkAccessibility()

@@ -5,7 +5,10 @@
 //
 // A real message spreads in milliseconds, so the page shows it after it has arrived. These are the main routes:
 //
-//   - POST /network streams recordings of messages, the state of the network, and the values that its nodes hold.
+//   - POST /network streams the state of the network, the newest messages and the values that its nodes hold, and a
+//     recording of each new message.
+//   - POST /network/node returns the peers and the messages of one node.
+//   - POST /network/messages returns older messages, and POST /network/trace the recording of one message.
 //   - POST /do runs a command of the gossip program.
 //   - POST /network/start starts the network. It takes named choices instead of a command line.
 //   - POST /network/stop stops the network.

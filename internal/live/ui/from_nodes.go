@@ -12,7 +12,7 @@ import (
 
 // addTraced adds to a recording how messages spread among real nodes. Time 0 of the recording is when the first
 // message was accepted, but not earlier than notBeforeNS (a Unix time). A node that had a message before time 0 has it
-// from the start.
+// from the start. The recording must have every node that is on a path.
 func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS int64, latency time.Duration) {
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
@@ -37,41 +37,41 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 		}
 	}
 
-	// index returns the position of a node in r.IDs, or -1 for a client or a removed node.
+	// index returns the position of a node in r.IDs, or -1 for a client.
 	index := func(id gossip.NodeID) int { return slices.Index(r.IDs, int(id)) }
 
 	// Add the packets in the order in which they left.
 	slices.SortStableFunc(copies, func(a, b arrivedCopy) int { return cmp.Compare(a.start, b.start) })
 	for _, c := range copies {
-		from, to := index(c.path.Before()), index(c.path.Last())
-		if from >= 0 && to >= 0 {
-			r.Packets.Add(from, to, c.start, c.end, c.kind, c.message)
+		if from := index(c.path.Before()); from >= 0 {
+			r.Packets.Add(from, index(c.path.Last()), c.start, c.end, c.kind, c.message)
 		}
 	}
 
 	// Add the deliveries in the order in which they happened.
+	type holder struct{ node, message int }
+	delivered := make(map[holder][]int) // the path of each delivery so far
 	slices.SortStableFunc(copies, byEnd)
 	for _, c := range copies {
-		from, to := index(c.path.Before()), index(c.path.Last())
-		if to >= 0 && c.kind == recording.FirstCopy {
-			if hasParts {
-				r.Deliveries.SetRouteOfNext(routeOf(c.path, index))
-			}
-			hop := c.path.Len() - 1
-			r.Deliveries.Add(to, from, c.end, hop, c.message)
-		}
 		r.End = max(r.End, c.end)
-	}
-}
-
-// routeOf converts a path. It leaves out the nodes that have been removed, whose index is -1.
-func routeOf(path *gossip.Path, index func(gossip.NodeID) int) (route recording.Route) {
-	for _, id := range path.AppendIDs(nil) {
-		if i := index(id); i >= 0 {
-			route.Path = append(route.Path, i)
+		if c.kind != recording.FirstCopy {
+			continue
 		}
+
+		var path []int
+		for _, id := range c.path.AppendIDs(nil) {
+			path = append(path, index(id))
+		}
+		hop := len(path) - 1
+		from, to := index(c.path.Before()), path[hop]
+
+		continuesSendersPath := slices.Equal(delivered[holder{from, c.message}], path[:hop])
+		if hasParts || !continuesSendersPath {
+			r.Deliveries.SetRouteOfNext(recording.Route{Path: path})
+		}
+		r.Deliveries.Add(to, from, c.end, hop, c.message)
+		delivered[holder{to, c.message}] = path
 	}
-	return route
 }
 
 // arrivedCopy is a copy of a message that arrived at the last node of its path.
@@ -82,7 +82,11 @@ type arrivedCopy struct {
 	message    int // the index in Recording.Messages
 }
 
-func byEnd(a, b arrivedCopy) int { return cmp.Compare(a.end, b.end) }
+// byEnd orders copies by their arrival. Of two that arrive together, one may have caused the other, so the shorter path
+// comes first.
+func byEnd(a, b arrivedCopy) int {
+	return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.path.Len(), b.path.Len()))
+}
 
 // copiesOf lists all copies of a message, with times that count from its acceptance. Nodes do not report when they
 // send, so the start of each copy is an estimate: the copy leaves its sender when the message is delivered there. If

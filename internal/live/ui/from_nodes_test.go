@@ -32,3 +32,22 @@ func TestANodeOnThePathOfAPartNeedNotHaveTheMessage(t *testing.T) {
 	assert.True(t, r.IsReal, "or the page counts the few known parts as all packets")
 	assert.Contains(t, r.Note, "only the part that completes a message")
 }
+
+// Node 2 was restarted after it had relayed the message to node 3, and has got the message again from that node.
+func TestAPathThroughARestartedNodeStaysWhole(t *testing.T) {
+	arrival := func(ms time.Duration, path ...gossip.NodeID) []observe.Arrival {
+		return []observe.Arrival{{Path: gossip.NewPath(path), At: ms * time.Millisecond}}
+	}
+	traced := observe.Traced{Summary: observe.Summary{Origin: 1}, Live: []observe.Node{
+		{ID: 1, Arrivals: arrival(0, 1)},
+		{ID: 2, Arrivals: arrival(900, 1, 2, 3, 2)},
+		{ID: 3, Arrivals: arrival(2, 1, 2, 3)},
+		{ID: 4, Arrivals: arrival(3, 1, 2, 3, 4)},
+	}}
+
+	r := recording.Recording{IDs: []int{1, 2, 3, 4}}
+	addTraced(&r, []observe.Traced{traced}, 0, 0)
+	assert.Equal(t, []int{0, 2, 3, 1}, r.Deliveries.Node)
+	assert.Equal(t, map[int]recording.Route{1: {Path: []int{0, 1, 2}}}, r.Deliveries.Routes,
+		"the other paths continue that of their sender")
+}

@@ -1,9 +1,11 @@
 package ui
 
 import (
+	"encoding/json"
 	"net/http"
 	"sync/atomic"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
 	"gossip/internal/real/proc"
 	"gossip/internal/web"
@@ -36,9 +38,27 @@ func (o Options) addNetworkRoutes(mux *http.ServeMux) {
 		}
 	}
 
-	mux.HandleFunc("POST /network", func(w http.ResponseWriter, r *http.Request) { o.follow(w, r, &commands) })
+	messages := &messageLister{options: o}
+
+	mux.HandleFunc("POST /network", func(w http.ResponseWriter, r *http.Request) {
+		o.follow(w, r, &commands, messages)
+	})
+	mux.Handle("POST /network/messages", web.JSONHandler(messages.serve))
+	mux.Handle("POST /network/node", web.JSONHandler(o.inspectNode))
+	mux.Handle("POST /network/trace", web.JSONHandler(o.traceMessage))
 	mux.Handle("POST /network/status", web.JSONHandler(o.status))
 	mux.Handle("POST /network/start", counted(web.JSONHandler(o.start)))
 	mux.Handle("POST /network/stop", counted(web.JSONHandler(o.stop)))
 	mux.Handle("POST /do", counted(web.JSONHandler(o.do)))
+}
+
+// readRequest decodes the JSON object in the body of a request. fields lists its fields for the hint of an error.
+func readRequest(r *http.Request, request any, fields string) error {
+	decoder := json.NewDecoder(r.Body)
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(request); err != nil {
+		return problem.Usagef("cannot read the choices in the request: %v", err).
+			WithHint("send a JSON object with " + fields)
+	}
+	return nil
 }

@@ -42,6 +42,10 @@ func TestBadRequestsAreExplained(t *testing.T) {
 		{"/measure", "topology=moebius", "moebius"},
 		{"/do", `["stop-network"]`, "the web UI cannot run the command"},
 		{"/do", "7", "the web UI cannot run the command"},
+		{"/network/node", `{"node": "ten"}`, "cannot read the choices"},
+		{"/network/node", `{"node": 1, "skip": -1}`, "cannot skip -1 messages"},
+		{"/network/messages", `{"skip": -1}`, "cannot skip -1 messages"},
+		{"/network/trace", `{"time_ns": 7}`, "cannot read the choices"},
 		{"/replay", "", "no trace file is loaded"},
 	} {
 		reply := post(t, Options{}, bad[0], bad[1])

@@ -22,10 +22,13 @@ import (
 // follow streams reports about the network to the page, as lines of JSON, as long as the page listens. When the
 // network has ended, it waits for the next network of that name. commands counts the commands that the page has run;
 // each increase causes a report at once.
-func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64) {
+func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64, messages *messageLister) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
+	var sending sync.Mutex          // a follower sends from two goroutines
 	last := make(map[string]string) // the last line that was sent, by kind
 	send := func(kind string, value any) {
+		sending.Lock()
+		defer sending.Unlock()
 		line, err := json.Marshal(map[string]any{kind: value})
 		if err != nil || string(line) == last[kind] {
 			return // nothing new
@@ -53,8 +56,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 		}
 
 		clear(last) // report everything about the new network, even if it equals the previous one
-		f := follower{send: send, network: network, commands: commands, burst: newBurst()}
-		f.run(r.Context())
+		newFollower(network, send, commands).run(r.Context(), messages)
 	}
 }
 
@@ -72,17 +74,32 @@ type follower struct {
 	estimates liveEstimates
 
 	surveyedAt time.Time           // when the last survey ended
-	resting    recording.Recording // the network at the last survey, without messages; recordings start as copies of it
+	nodes      []cluster.NodeInfo  // the nodes at the last survey
+	resting    recording.Recording // the network at the last survey, without messages
 	record     record.Network      // the record with the peers and topics of the last survey
 	running    int                 // the number of running nodes at the last survey
 	latency    time.Duration       // the longest latency of the links
+
+	// stores passes the result of a survey to the goroutine that lists the messages. While that is busy, the channel
+	// keeps one result, and the later ones are dropped.
+	stores chan map[int]observe.StoreVersion
 
 	commands *atomic.Int64 // the number of commands that the page has run
 	changed  atomic.Bool   // a member, a link or a process has changed since the last survey began
 }
 
+func newFollower(network *cluster.Network, send func(kind string, value any), commands *atomic.Int64) *follower {
+	return &follower{
+		send:     send,
+		network:  network,
+		burst:    newBurst(),
+		stores:   make(chan map[int]observe.StoreVersion, 1),
+		commands: commands,
+	}
+}
+
 // run reports the network until the network or ctx has ended.
-func (f *follower) run(ctx context.Context) {
+func (f *follower) run(ctx context.Context, messages *messageLister) {
 	// Watch a copy of the network, because each survey modifies f.network.
 	watched, err := f.network.Reload()
 	if err != nil {
@@ -101,6 +118,7 @@ func (f *follower) run(ctx context.Context) {
 				defer cancel()
 				f.report(ctx)
 			})
+			reporting.Go(func() { messages.follow(ctx, f.stores, f.send) })
 		},
 		Tell: f.addEvents,
 		Over: func() {},
@@ -178,9 +196,6 @@ func (f *follower) trace(ctx context.Context) {
 	}
 
 	for _, ofOneTopic := range splitByTopic(all) {
-		r := f.resting
-		setTopic(&r, ofOneTopic[0].Topic, f.record)
-		addTraced(&r, ofOneTopic, start, f.latency)
-		f.send("recording", r)
+		f.send("recording", newReplay(f.record, f.nodes, ofOneTopic, start))
 	}
 }

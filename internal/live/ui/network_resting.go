@@ -12,18 +12,18 @@ import (
 )
 
 // restingNetwork returns a recording of the network without messages. The nodes and links that are down are shown
-// as down from the start.
+// as down from the start. A dead node that the record lacks is shown as removed.
 func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Recording {
 	r := recording.Recording{Title: "network " + rec.Network, Kind: rec.Topology.Kind, Seed: rec.Topology.Seed}
 	r.Protocol, _ = rec.Settings()
 
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
-		// If the topology has groups, every node gets an element: a node that joined later gets NoGroup. If it has no
-		// groups, r.Groups stays nil.
-		if group := rec.Group(node.ID); group != record.NoGroup || r.Groups != nil {
-			r.Groups = append(r.Groups, group)
-		}
+		r.Groups = append(r.Groups, rec.Group(node.ID)) // NoGroup for a node that joined later, or was removed
+	}
+	hasGroups := slices.ContainsFunc(r.Groups, func(group int) bool { return group != record.NoGroup })
+	if !hasGroups {
+		r.Groups = nil
 	}
 
 	r.Names = rec.File.Labels(r.IDs)
@@ -34,6 +34,10 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	for i, node := range nodes {
 		if node.State == cluster.NodeDead {
 			r.Changes.Add(i, noNode, 0, false) // the node itself is down from time 0
+		}
+		if _, exists := rec.Position(node.ID); !exists {
+			r.Removed = append(r.Removed, i)
+			continue
 		}
 		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
 			r.Byzantine = append(r.Byzantine, i)

@@ -3,9 +3,9 @@ package ui
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"net/http"
 	"os"
+	"slices"
 	"strconv"
 
 	"gossip/internal/base/problem"
@@ -34,10 +34,18 @@ type networkStatus struct {
 	MaxNodes        int    `json:"max_nodes"`
 	DefaultNodes    int    `json:"default_nodes"`
 	DefaultProtocol string `json:"default_protocol"`
+
+	Topologies      []topologyChoice `json:"topologies"`
+	DefaultTopology string           `json:"default_topology"`
 }
 
 func (o Options) status(*http.Request) (networkStatus, error) {
-	_, err := o.StateDir.Open(o.Network)
+	topologies, err := topologyChoices()
+	if err != nil {
+		return networkStatus{}, err
+	}
+
+	_, err = o.StateDir.Open(o.Network)
 	s := networkStatus{
 		Name:            o.Network,
 		Running:         err == nil,
@@ -47,6 +55,8 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 		MaxNodes:        maxStartNodes,
 		DefaultNodes:    defaultStartNodes,
 		DefaultProtocol: catalog.DefaultProtocol,
+		Topologies:      topologies,
+		DefaultTopology: defaultStartTopology,
 	}
 
 	defaultNetwork := cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default")
@@ -61,13 +71,14 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 
 // startChoices holds everything that a request can choose for a new network. Empty fields mean the defaults.
 type startChoices struct {
+	Topology   string `json:"topology"`
 	Nodes      *int   `json:"nodes"`
 	Protocol   string `json:"protocol"`
 	Membership string `json:"membership"`
 }
 
 // words validates the choices and returns their command line. No text of the request gets into the command line: the
-// names of the protocol and the membership are taken from the catalog.
+// names of the topology, the protocol and the membership are taken from their tables.
 func (c startChoices) words(open bool) ([]string, error) {
 	nodes := defaultStartNodes
 	if c.Nodes != nil {
@@ -83,26 +94,28 @@ func (c startChoices) words(open bool) ([]string, error) {
 		return nil, problem.AsUsage(err)
 	}
 
-	return []string{
-		"start-network",
+	graph, err := startTopologyWords(cmp.Or(c.Topology, defaultStartTopology))
+	if err != nil {
+		return nil, err
+	}
+
+	flags := []string{
 		"--num-nodes", strconv.Itoa(nodes),
 		"--protocol", protocol.Info().Name,
 		"--membership", cmp.Or(protocol.Membership().Name, catalog.Static),
 		"--ports-origin", "0", // any free ports
 		"--open=" + strconv.FormatBool(open),
 		"--quiet",
-	}, nil
+	}
+	return slices.Concat([]string{"start-network"}, graph, flags), nil
 }
 
 // start starts the network, and replies when it runs. Each node runs in its own process session, so the nodes outlive
 // the UI. If the request ends before the network runs, no node is left running.
 func (o Options) start(r *http.Request) (networkStatus, error) {
 	var choices startChoices
-	decoder := json.NewDecoder(r.Body)
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(&choices); err != nil {
-		return networkStatus{}, problem.Usagef("cannot read the choices for the network: %v", err).
-			WithHint(`send a JSON object with any of "nodes", "protocol" and "membership"`)
+	if err := readRequest(r, &choices, `any of "topology", "nodes", "protocol" and "membership"`); err != nil {
+		return networkStatus{}, err
 	}
 
 	words, err := choices.words(o.OpenNodes)

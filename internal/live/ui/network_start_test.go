@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/test/testenv"
+	"gossip/topology"
 )
 
 func statusOf(t *testing.T, o Options) (s networkStatus) {
@@ -25,12 +26,13 @@ func TestThePageStartsAndStopsANetwork(t *testing.T) {
 	assert.Equal(t, []string{"-N", "test", "--state-dir", o.StateDir.Path}, statusOf(t, o).Flags)
 
 	stopAtEnd(t, o)
-	reply := post(t, o, "/network/start", `{"nodes": 5, "protocol": "plumtree"}`)
+	reply := post(t, o, "/network/start", `{"topology": "circular", "nodes": 5, "protocol": "plumtree"}`)
 	require.Equal(t, http.StatusOK, reply.Code, reply.Body)
 	assert.True(t, statusOf(t, o).Running)
 	network, err := o.StateDir.Open("test")
 	require.NoError(t, err)
 	assert.Len(t, network.Record().Nodes, 5)
+	assert.Equal(t, "circular", network.Record().Topology.Kind)
 	assert.Equal(t, "plumtree", network.Record().Protocol)
 
 	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "is already running, with 5 nodes")
@@ -41,12 +43,30 @@ func TestThePageStartsAndStopsANetwork(t *testing.T) {
 func TestChoicesBecomeACommandLine(t *testing.T) {
 	words, err := startChoices{}.words(false)
 	require.NoError(t, err)
-	assert.Equal(t, "start-network --num-nodes 16 --protocol flood --membership static --ports-origin 0 "+
-		"--open=false --quiet", strings.Join(words, " "))
-	words, err = startChoices{Nodes: new(64), Membership: "sampling"}.words(true)
+	assert.Equal(t, "start-network random-regular --num-nodes 16 --protocol flood --membership static "+
+		"--ports-origin 0 --open=false --quiet", strings.Join(words, " "))
+	words, err = startChoices{Topology: "turan", Nodes: new(64), Membership: "sampling"}.words(true)
 	require.NoError(t, err)
-	assert.Equal(t, "start-network --num-nodes 64 --protocol hybrid --membership sampling --ports-origin 0 "+
-		"--open=true --quiet", strings.Join(words, " "))
+	assert.Equal(t, "start-network turan 3 --num-nodes 64 --protocol hybrid --membership sampling "+
+		"--ports-origin 0 --open=true --quiet", strings.Join(words, " "))
+}
+
+func TestEachTopologyHasItsPictureAndAllowsAllSizesOfTheSlider(t *testing.T) {
+	edges := make(map[string]int)
+	for _, choice := range statusOf(t, Options{}).Topologies {
+		edges[strings.Join(choice.Words, " ")] = len(choice.Edges)
+		assert.Len(t, choice.X, exampleNodes)
+
+		kind, err := topology.Lookup(choice.Name)
+		require.NoError(t, err)
+		spec := topology.Spec{Kind: kind.Name}
+		require.NoError(t, spec.SetArgument(kind, choice.Words))
+		for spec.N = choice.MinNodes; spec.N <= maxStartNodes; spec.N++ {
+			_, err := topology.Generate(spec)
+			assert.NoError(t, err)
+		}
+	}
+	assert.Equal(t, map[string]int{"circular": 12, "random-regular": 18, "power-law 2": 20, "turan 3": 48}, edges)
 }
 
 func TestBadChoicesStartNothing(t *testing.T) {
@@ -57,6 +77,7 @@ func TestBadChoicesStartNothing(t *testing.T) {
 		`{"nodes": "8 --durable"}`:   "cannot read the choices",
 		`{"program": "sh"}`:          `unknown field \"program\"`,
 		`["--durable"]`:              "cannot read the choices",
+		`{"topology": "file x"}`:     "it has circular, random-regular, power-law, turan",
 		`{"protocol": "--durable"}`:  "there is no protocol",
 		`{"membership": "swim -n9"}`: "there is no membership",
 

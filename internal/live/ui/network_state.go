@@ -11,15 +11,20 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/web/recording"
+	"gossip/topology"
 )
 
 // networkState describes a running network and the state of its nodes, without messages.
 type networkState struct {
 	recording.Recording
 	States []cluster.NodeStatus `json:"states"` // the state of each node, in the order of Recording.IDs
+	Addrs  []string             `json:"addrs"`  // the address of each node, in the same order
 	Faults []record.Fault       `json:"faults"`
+
+	Topology string `json:"topology"` // the name of Recording.Kind that users type
 
 	// Computes is what the protocol computes: mean, median or model. It is "" if the protocol spreads messages.
 	Computes string `json:"computes"`
@@ -39,6 +44,7 @@ func newNetworkState(resting recording.Recording, rec record.Network, nodes []cl
 	s := networkState{
 		Recording:  resting,
 		Faults:     text.OrEmpty(slices.Clone(rec.Faults)),
+		Topology:   topology.UsualName(resting.Kind),
 		Computes:   rec.ProtocolInfo().Task.Result,
 		StartedMS:  rec.CreatedNS / 1e6,
 		Membership: cmp.Or(rec.Membership, catalog.Static),
@@ -54,6 +60,7 @@ func newNetworkState(resting recording.Recording, rec record.Network, nodes []cl
 	}
 	for _, node := range nodes {
 		s.States = append(s.States, node.State)
+		s.Addrs = append(s.Addrs, node.Addr)
 	}
 	return s
 }
@@ -81,9 +88,24 @@ func (l *load) add(node wire.Traffic) {
 	l.Bytes += node.BytesSent
 }
 
+// surveyTimeout limits how long all nodes together may take to report their status.
+const surveyTimeout = 5 * time.Second
+
+// surveyNetwork opens the network, and asks its nodes for their status.
+func (o Options) surveyNetwork(ctx context.Context) (*cluster.Network, []cluster.NodeInfo, error) {
+	network, err := o.StateDir.Open(o.Network)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
+	defer cancel()
+	return network, network.Survey(ctx), nil
+}
+
 // survey asks the nodes for their status, and sends the state and the load of the network to the page.
 func (f *follower) survey(ctx context.Context) error {
-	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
+	asking, cancel := context.WithTimeout(ctx, surveyTimeout)
 	defer cancel()
 	// If a node does not answer in time, Nodes returns an error. It still lists all nodes, with that node as stalled,
 	// so the survey can go on.
@@ -93,6 +115,7 @@ func (f *follower) survey(ctx context.Context) error {
 	}
 
 	rec := f.network.RecordWith(nodes)
+	f.nodes = nodes
 	f.record = rec
 	f.resting = restingNetwork(rec, nodes)
 	f.latency = rec.LongestLatency()
@@ -110,6 +133,11 @@ func (f *follower) survey(ctx context.Context) error {
 
 	f.send("state", newNetworkState(f.resting, rec, nodes))
 	f.send("load", total)
+	select {
+	case f.stores <- observe.StoreVersions(nodes):
+	default:
+	}
+
 	f.keys.read(asking, f.network, nodes)
 	return nil
 }

@@ -42,11 +42,12 @@ func realProgram(t testing.TB) Options {
 }
 
 // gossipCommand runs a command like somebody at a terminal.
-func gossipCommand(t testing.TB, o Options, args ...string) {
+func gossipCommand(t testing.TB, o Options, args ...string) (output string) {
 	t.Helper()
 	args = append(args, "-N", o.Network, "--state-dir", o.StateDir.Path)
 	out, err := exec.Command(o.StateDir.Executable, args...).CombinedOutput()
 	require.NoError(t, err, "%s", out)
+	return string(out)
 }
 
 // stopAtEnd stops the network when the test ends, if it runs then.
@@ -58,8 +59,14 @@ func stopAtEnd(t testing.TB, o Options) {
 	})
 }
 
-// listen returns a function that waits for the next line of POST /network with a part that is as wanted.
+// listen is listenFor for the state and for recordings, whose fields the state has too.
 func listen(t *testing.T, o Options) (await func(part string, wanted func(networkState) bool) networkState) {
+	t.Helper()
+	return listenFor[networkState](t, o)
+}
+
+// listenFor returns a function that waits for the next line of POST /network with a part that is as wanted.
+func listenFor[Report any](t *testing.T, o Options) (await func(part string, wanted func(Report) bool) Report) {
 	t.Helper()
 	server := httptest.NewServer(NewHandler(o))
 	t.Cleanup(server.Close)
@@ -72,7 +79,7 @@ func listen(t *testing.T, o Options) (await func(part string, wanted func(networ
 	require.NoError(t, err)
 	t.Cleanup(func() { reply.Body.Close() })
 	lines := bufio.NewReader(reply.Body)
-	return func(part string, wanted func(networkState) bool) networkState {
+	return func(part string, wanted func(Report) bool) Report {
 		t.Helper()
 		for {
 			line, err := lines.ReadBytes('\n')
@@ -82,7 +89,7 @@ func listen(t *testing.T, o Options) (await func(part string, wanted func(networ
 			if parts[part] == nil {
 				continue
 			}
-			var found networkState // a recording is a part of it
+			var found Report
 			require.NoError(t, json.Unmarshal(parts[part], &found))
 			if wanted(found) {
 				return found
@@ -153,8 +160,7 @@ func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
 	network, err := o.StateDir.Open(o.Network)
 	require.NoError(t, err)
 	var sent []string
-	f := follower{network: network, burst: newBurst()}
-	f.send = func(kind string, _ any) { sent = append(sent, kind) }
+	f := newFollower(network, func(kind string, _ any) { sent = append(sent, kind) }, nil)
 	require.NoError(t, f.survey(t.Context()))
 	gossipCommand(t, o, "send-message", "1", "new")
 	f.trace(t.Context())

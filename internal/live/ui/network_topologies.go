@@ -51,7 +51,7 @@ func topologyChoices() (choices []topologyChoice, _ error) {
 			return nil, err
 		}
 		spec := topology.Spec{Kind: kind.Name, N: exampleNodes, Seed: exampleSeed}
-		if err := spec.SetArgument(kind, row.words[1:]); err != nil {
+		if err := spec.SetArgument(kind, row.words); err != nil {
 			return nil, err
 		}
 
@@ -97,7 +97,8 @@ func startTopologyWords(name string) ([]string, error) {
 
 	i := slices.Index(names, name)
 	if i < 0 {
-		return nil, problem.Usagef("the web UI cannot start the topology %q; it has %s", name, strings.Join(names, ", ")).
+		offered := strings.Join(names, ", ")
+		return nil, problem.Usagef("the web UI cannot start the topology %q; it has %s", name, offered).
 			WithHint("use gossip start-network for the others; gossip help topologies lists them")
 	}
 	return startTopologies[i].words, nil

@@ -58,6 +58,8 @@ const page = {
   undoFault: () => undoFault(page),
   /** @type {() => void} called when load has accepted new settings */
   onload() {},
+  /** @type {() => void} called when the selection may have changed, and for each new picture */
+  onchoose() {},
   onframe() {}, // called with the time after each drawn moment
   /** @type {() => void} called when the theme may have changed */
   onrestyle() {},
@@ -86,7 +88,8 @@ const figures = new Figures(find('numbers'), find('charts'), seek);
 const histories = [new History(seek), new History(seek)];
 let request = new AbortController();
 let latest; // sides that show was called for
-let isAtLink = opened.has('at'); // the page shows the moment of a link, so it does not play by itself
+// The page shows the moment of a link, so it does not play by itself. A running network has no such links.
+let isAtLink = opened.has('at') && opened.get('show') !== 'network';
 
 /**
  * load makes the runs of some settings, and shows them.

@@ -47,6 +47,8 @@ type Recording struct {
 
 	// Newcomers lists the nodes that are absent at the start. In Changes, they are down until they join.
 	Newcomers []int `json:"newcomers,omitempty"`
+	// Removed lists the nodes on the paths of messages that a running network no longer has. In Changes, they are down.
+	Removed []int `json:"removed,omitempty"`
 
 	// Members is nil for a static network. With a membership, Edges serves only to place the nodes.
 	Members *Members `json:"members,omitempty"`
@@ -82,14 +84,14 @@ type Deliveries struct {
 	Hop     []int   `json:"hop"` // the hop count, or UnknownHop
 	Message []int   `json:"message"`
 
-	// Routes has, by index, the deliveries whose path does not follow from From, because a node can forward a part
-	// without having its message.
+	// Routes has, by index, the deliveries whose path does not follow from From. A node can forward a part without
+	// having its message, and a real node that was restarted reports only the copies that it has got since.
 	Routes map[int]Route `json:"routes,omitempty"`
 }
 
-// Route says how a message that was rebuilt from parts reached a node.
+// Route says how a message reached a node.
 type Route struct {
-	Path  []int `json:"path"`            // the nodes that the last part has visited, from the origin on
+	Path  []int `json:"path"`            // the nodes that the copy or the last part has visited, from the origin on
 	Parts int   `json:"parts,omitempty"` // how many parts rebuilt the message; 0 if that is unknown
 }
 

@@ -3,14 +3,17 @@
 // view. What the user does here is done to the real nodes, by commands of the gossip program.
 import { find } from '../base/dom.js';
 import { NodeActions } from './network_actions.js';
+import { NodeCard } from './network_card.js';
 import { EstimateChart, LoadCharts } from './network_charts.js';
 import { Commands } from './network_commands.js';
 import { Faults } from './network_faults.js';
 import { StartForm } from './network_form.js';
 import { SharedState } from './network_keys.js';
+import { MessageList } from './network_messages.js';
 import { NetworkPanel } from './network_panel.js';
 import { Stage } from './network_stage.js';
 import { networkStatus } from './network_start.js';
+import { TraceTable } from './network_trace.js';
 
 /** @typedef {import('../app.js').Page} Page */
 
@@ -25,6 +28,8 @@ import { networkStatus } from './network_start.js';
  * @property {number[] | null} edges pairs of indexes
  * @property {import('../base/value_colors.js').Message[] | null} messages
  * @property {Record<'node' | 'from' | 'at' | 'hop' | 'message', number[] | null>} deliveries
+ * @property {Record<'from' | 'to', number[] | null>} packets
+ * @property {import('./network_trace.js').Trace[]} [traces] one for each message; absent if values spread
  * @property {number} end
  * @property {string} [topic]
  * @property {{others?: unknown[], what: string[], standing_links: boolean}} [members]
@@ -42,8 +47,8 @@ import { networkStatus } from './network_start.js';
 
 /**
  * State is networkState of network_state.go.
- * @typedef {Data & {states: string[], faults: Fault[], computes: string, membership: string, topics: string[],
- *   can_lie: boolean, durable: boolean, started_ms: number}} State
+ * @typedef {Data & {states: string[], addrs: string[], faults: Fault[], topology: string, computes: string,
+ *   membership: string, topics: string[], can_lie: boolean, durable: boolean, started_ms: number}} State
  */
 
 /**
@@ -52,6 +57,7 @@ import { networkStatus } from './network_start.js';
  * @property {{message: string, hint: string}} [ended] why no network runs
  * @property {State} [state]
  * @property {Data} [recording]
+ * @property {import('./network_pages.js').MessagePage} [messages] the newest ones that the nodes hold
  * @property {import('./network_keys.js').Key[]} [keys]
  * @property {import('./network_charts.js').Load} [load]
  * @property {[number, number]} [estimates] the lowest and the highest
@@ -104,6 +110,8 @@ async function* readReports(signal) {
 }
 
 class LiveView {
+  #copies = 0; // that have arrived at all nodes, as of the last report
+
   /**
    * @param {Page} page
    * @param {import('./network_start.js').Status} status
@@ -114,11 +122,19 @@ class LiveView {
     this.form = new StartForm(page, commands, status);
     this.faults = new Faults(page, commands);
     this.keys = new SharedState(() => this.stage.showPresent());
-    this.stage = new Stage(page, this.keys);
+    this.messages = new MessageList(page, (source) => this.replay(source));
+    this.trace = new TraceTable();
+    this.stage = new Stage(page, this.keys, (replayed) => {
+      this.messages.markReplayed(replayed?.traces ?? []);
+      this.trace.show(replayed);
+    });
     this.load = new LoadCharts();
     this.estimates = new EstimateChart();
     this.actions = new NodeActions(page, commands, this.panel, this.faults);
-    Object.assign(page, { nodeActions: this.select.bind(this) });
+    this.card = new NodeCard(page);
+    Object.assign(page, { nodeActions: (/** @type {number} */ node) => this.actions.of(node) });
+    page.onchoose = () => this.showSelection();
+    find('send').addEventListener('submit', () => this.messages.turn(0));
     page.onrestyle = () => {
       this.load.recolor();
       this.estimates.recolor();
@@ -130,7 +146,7 @@ class LiveView {
    * @param {Report} report
    * @returns {Promise<void>}
    */
-  async take({ ended, state, recording, keys, load, estimates }) {
+  async take({ ended, state, recording, messages, keys, load, estimates }) {
     find('offline').hidden = true;
     if (ended) {
       return this.end(ended.message);
@@ -142,6 +158,9 @@ class LiveView {
       this.state = state;
       root.classList.remove('connecting', 'no-network');
       [this.form, this.panel, this.faults, this.actions, this.keys, this.stage].forEach((part) => part.update(state));
+    }
+    if (messages) {
+      this.messages.take(messages);
     }
     if (keys) {
       this.keys.take(keys);
@@ -158,6 +177,23 @@ class LiveView {
       await this.stage.add(recording);
     }
     await this.stage.refresh();
+
+    // A duplicate adds a path to a message, but causes no other report than the load.
+    const copies = load ? load.deliveries + load.duplicates : this.#copies;
+    if (state || messages || recording || copies !== this.#copies) {
+      this.#copies = copies;
+      this.showSelection();
+      this.card.refresh();
+    }
+  }
+
+  /**
+   * replay asks the nodes how a message from the list has spread, and shows that.
+   * @param {import('./network_pages.js').Source} source
+   * @returns {Promise<void>}
+   */
+  async replay(source) {
+    await this.stage.play(await this.page.ask('/network/trace', source));
   }
 
   /**
@@ -175,18 +211,25 @@ class LiveView {
 
   /** @returns {void} */
   clear() {
-    [this.stage, this.keys, this.load, this.estimates].forEach((part) => part.clear());
+    [this.stage, this.messages, this.keys, this.load, this.estimates].forEach((part) => part.clear());
   }
 
   /**
-   * select makes the forms act at the selected node, and says how it is now.
-   * @param {number} node
-   * @returns {import('./network_actions.js').Action[]} its buttons
+   * showSelection makes the forms act at the selected node, and says how that is now.
+   * @returns {void}
    */
-  select(node) {
-    const id = this.page.sides[0].data.ids[node];
+  showSelection() {
+    const { sides: [side], chosen } = this.page;
+    const id = side?.data.ids[chosen];
     this.panel.chooseNode(id);
-    find('node-now').textContent = [this.panel.describe(id), ...this.keys.heldBy(id)].join('\n');
-    return this.actions.of(node);
+    if (id === undefined) {
+      return this.card.select(undefined);
+    }
+
+    const condition = this.panel.conditionOf(id);
+    const address = this.state.addrs[this.state.ids.indexOf(id)];
+    find('node-address').textContent = [address, condition].filter(Boolean).join(', ');
+    find('node-now').textContent = [...this.panel.faultsOf(id), ...this.keys.heldBy(id)].join('\n');
+    this.card.select(condition === 'running' ? id : undefined);
   }
 }

@@ -5,11 +5,19 @@ import { nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
 import { pauseOf } from './network_panel.js';
 
-/** @typedef {{label: string, key: string, run: () => unknown, danger?: boolean}} Action */
+/**
+ * @typedef {object} Action
+ * @property {string} label
+ * @property {() => unknown} run
+ * @property {string} [key] which works even while the button is folded away
+ * @property {boolean} [danger]
+ * @property {boolean} [isFolded]
+ */
 
 export class NodeActions {
   /** @type {import('./network.js').State} */
   state;
+  #isExpanded = false;
 
   /**
    * @param {import('../app.js').Page} page
@@ -22,8 +30,14 @@ export class NodeActions {
     this.commands = commands;
     this.panel = panel;
     this.faults = faults;
-    find('hint').textContent = 'Click a node, or press N, to inspect it and to act on it.';
-    find('node').querySelector('.buttons').before(element('div', { id: 'node-now' }));
+    find('hint').textContent = 'Click a node to see its peers and its messages, or to remove it.';
+
+    const close = element('button', { id: 'close-node', className: 'quiet', ariaLabel: 'Close', title: 'Close (Esc)' },
+      '✕');
+    close.addEventListener('click', () => page.choose(-1));
+    const buttons = find('node').querySelector('.buttons');
+    find('node').querySelector('h2').after(close, element('div', { id: 'node-address', className: 'hint' }), buttons,
+      element('div', { id: 'node-now' }));
   }
 
   /**
@@ -35,8 +49,7 @@ export class NodeActions {
   }
 
   /**
-   * of lists the actions. network.css hides those after the key A until the user asks for them; their keys
-   * always work.
+   * of lists the actions. The everyday ones come first, and the others are folded until the user asks for them.
    * @param {number} node an index in the picture
    * @returns {Action[]}
    */
@@ -44,29 +57,38 @@ export class NodeActions {
     const { panel, faults, state: { computes, can_lie: canLie } } = this;
     const { data } = this.page.sides[0];
     const [id, name] = [data.ids[node], nodeText(data, node)];
-    const pause = pauseOf(this.state.faults, id);
-    const isExpanded = find('node').classList.contains('expanded');
-    return [
-      ...computes ? [] : [{ label: 'Send', key: 'm', run: () => panel.send(id) }],
-      computes === 'mean' ? { label: 'Set input', key: 'v', run: () => panel.edit('set-input', id) }
-        : { label: 'Write', key: 'v', run: () => panel.edit('write', id) },
-      { label: 'Crash', key: 'k', run: () => faults.inject(`crash ${id}`), danger: true },
-      { label: 'Restart', key: 'r', run: () => this.#restart(id, name) },
-      pause ? { label: 'Resume', key: 'u', run: () => faults.heal([pause]) }
-        : { label: 'Pause', key: 'u', run: () => faults.inject(`pause ${id}`) },
-      { label: isExpanded ? 'Less' : 'More', key: 'a', run: () => this.#toggle() },
+    const condition = panel.conditionOf(id);
+    if (condition === 'removed') {
+      return [];
+    }
+
+    const send = { label: 'Send', key: 'm', run: () => panel.send(id) };
+    const write = computes === 'mean' ? { label: 'Set input', key: 'v', run: () => panel.edit('set-input', id) }
+      : { label: 'Write', key: 'v', run: () => panel.edit('write', id) };
+    const remove = { label: 'Remove', key: 'x', run: () => this.#remove(id, name), danger: true };
+    const crash = { label: 'Crash', key: 'k', run: () => faults.inject(`crash ${id}`), danger: true };
+    const restart = { label: 'Restart', key: 'r', run: () => this.#restart(id, name) };
+    const pauseFault = pauseOf(this.state.faults, id);
+    const pause = pauseFault ? { label: 'Resume', key: 'u', run: () => faults.heal([pauseFault]) }
+      : { label: 'Pause', key: 'u', run: () => faults.inject(`pause ${id}`) };
+    const more = { label: this.#isExpanded ? 'Less' : 'More', run: () => this.#toggle() };
+
+    /** @type {Action[]} */
+    const everyday = [computes ? write : send, remove, { crashed: restart, paused: pause }[condition] ?? crash, more];
+    const others = [
+      ...[crash, restart, pause, write].filter((action) => !everyday.includes(action)),
       { label: 'Partition around it', key: 'h', run: () => faults.partition(id) },
       { label: 'Cut its outgoing links', key: 'c', run: () => faults.inject(`cut ${id} -> all`) },
-      { label: 'Make it drop messages', key: 'd', run: () => faults.inject(`drop ${id}`) },
+      { label: 'Make it drop messages', run: () => faults.inject(`drop ${id}`) },
       { label: 'Make it corrupt messages', key: 'o', run: () => faults.inject(`corrupt ${id}`) },
       ...canLie ? [{ label: 'Make it lie', key: 'y', run: () => this.#lie(id, name) }] : [],
-      { label: 'Remove it', key: 'x', run: () => this.#remove(id, name), danger: true },
     ];
+    return [...everyday, ...others.map((action) => ({ ...action, isFolded: !this.#isExpanded }))];
   }
 
   /** @returns {void} */
   #toggle() {
-    find('node').classList.toggle('expanded');
+    this.#isExpanded = !this.#isExpanded;
     this.page.choose(this.page.chosen);
   }
 

@@ -11,10 +11,14 @@ const markup = `
     <button id="partition" title="Break all links between two halves of the network">Partition in half</button>
     <button id="crash-any">Crash a random node</button>
   </div>
-  <form id="inject" class="row" autocomplete="off">
-    <label class="wide">Any fault, in words
-      <input name="fault" list="live-faults" placeholder="pause 3 for 10s" required></label>
-    <button>Inject</button>
+  <ul id="in-force" aria-label="Faults in force"></ul>
+  <details id="fault-fold" class="more">
+    <summary>Other faults</summary>
+    <form id="inject" class="row" autocomplete="off">
+      <label class="wide">Any fault, in words
+        <input name="fault" list="live-faults" placeholder="pause 3 for 10s" required></label>
+      <button>Inject</button>
+    </form>
     <datalist id="live-faults">
       <option value="crash 30%">End the processes of 30% of the nodes
       <option value="pause 3 for 10s">Suspend node 3 for 10 seconds
@@ -25,8 +29,7 @@ const markup = `
       <option value="latency 50ms">Delay every packet
       <option value="loss 10%">Lose packets on every link
     </datalist>
-  </form>
-  <ul id="in-force" aria-label="Faults in force"></ul>`;
+  </details>`;
 
 export class Faults {
   /** @type {import('./network.js').State} */

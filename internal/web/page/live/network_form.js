@@ -3,28 +3,32 @@
 import { element, find, fromHTML } from '../base/dom.js';
 import { catalog } from '../catalog.js';
 import { startNetwork } from './network_start.js';
+import { topologyOption } from './network_topologies.js';
 
 const markup = `
   <section id="start-screen" aria-labelledby="start-title">
     <div>
       <p id="ended"></p>
       <h2 id="start-title">Run gossip on a real network</h2>
-      <p>A real network is <b id="process-count"></b> on this machine. Nodes talk to each other over TCP.
-        Nothing is simulated: send a message, crash a node or cut the network in two, and watch what happens.</p>
-      <div id="processes" aria-hidden="true"></div>
+      <p>Each node is a process on this machine, and talks to its peers over TCP. Send a message, see the paths that it
+        takes, and remove a node.</p>
     </div>
     <form id="start" class="card">
       <fieldset>
+        <fieldset id="topologies"><legend>Topology</legend></fieldset>
         <label><span>Nodes <span id="start-size" aria-hidden="true"></span></span>
           <input name="nodes" type="range"></label>
-        <div>
-          <label>Protocol <select name="protocol" aria-describedby="about-protocol"></select></label>
-          <p id="about-protocol" class="hint"></p>
-        </div>
-        <div>
-          <label>Membership <select name="membership" aria-describedby="about-membership"></select></label>
-          <p id="about-membership" class="hint"></p>
-        </div>
+        <details id="start-more" class="more">
+          <summary>Protocol and membership</summary>
+          <div>
+            <label>Protocol <select name="protocol" aria-describedby="about-protocol"></select></label>
+            <p id="about-protocol" class="hint"></p>
+          </div>
+          <div>
+            <label>Membership <select name="membership" aria-describedby="about-membership"></select></label>
+            <p id="about-membership" class="hint"></p>
+          </div>
+        </details>
       </fieldset>
       <button id="start-network" class="primary">Start the network</button>
       <div id="starting" role="status"></div>
@@ -48,10 +52,13 @@ export class StartForm {
     page.panel.prepend(fromHTML(markup));
     const form = find('start');
     this.fields = form.querySelector('fieldset');
-    this.nodes = form.querySelector('input');
+    this.nodes = /** @type {HTMLInputElement} */ (form.querySelector('[name=nodes]'));
     this.protocol = form.querySelectorAll('select')[0];
     this.membership = form.querySelectorAll('select')[1];
-    Object.assign(this.nodes, { min: status.min_nodes, max: status.max_nodes, value: status.default_nodes });
+
+    find('topologies').append(...status.topologies.map((topology) =>
+      topologyOption(topology, topology.name === status.default_topology)));
+    Object.assign(this.nodes, { max: status.max_nodes, value: status.default_nodes });
     this.protocol.append(...catalog.protocols.map(optionOf));
     this.membership.append(...catalog.memberships.map(optionOf));
     this.protocol.value = status.default_protocol;
@@ -97,18 +104,24 @@ export class StartForm {
     const limit = membership.hasLinks ? '' : ' It keeps no links, so only periodic protocols run over it.';
     find('about-protocol').textContent = sentence(protocols[this.protocol.selectedIndex].summary);
     find('about-membership').textContent = sentence(membership.summary) + limit;
-    const count = this.nodes.valueAsNumber;
-    find('start-size').textContent = String(count);
-    find('process-count').textContent = processesText(count);
-    find('processes').style.setProperty('--columns', count > 24 ? '16' : '8');
-    find('processes').replaceChildren(...Array.from({ length: count }, (_, i) => element('i', {}, String(i + 1))));
+
+    this.nodes.min = String(this.#topology.min_nodes);
+    find('start-size').textContent = this.nodes.value;
     find('start-command').textContent = this.commands.line(this.#words());
+  }
+
+  /** @returns {import('./network_topologies.js').Topology} the chosen one */
+  get #topology() {
+    const { value } = /** @type {HTMLInputElement} */ (find('topologies').querySelector(':checked'));
+    return this.status.topologies.find(({ name }) => name === value);
   }
 
   /** @returns {string[]} the command that has the effect of the form */
   #words() {
     const membership = this.membership.selectedIndex > 0 ? ['--membership', this.membership.value] : [];
-    return ['start-network', '-n', this.nodes.value, '--protocol', this.protocol.value, ...membership,
+    const protocol = this.protocol.value === this.status.default_protocol && membership.length === 0 ? []
+      : ['--protocol', this.protocol.value];
+    return ['start-network', ...this.#topology.words, '-n', this.nodes.value, ...protocol, ...membership,
       '--ports-origin', '0', ...this.status.open ? ['--open'] : []];
   }
 
@@ -118,7 +131,8 @@ export class StartForm {
       return;
     }
     const choices = {
-      nodes: this.nodes.valueAsNumber, protocol: this.protocol.value, membership: this.membership.value,
+      topology: this.#topology.name, nodes: this.nodes.valueAsNumber,
+      protocol: this.protocol.value, membership: this.membership.value,
     };
     this.isStarting = true;
     this.#showProgress(true); // until the first report of the network hides the form

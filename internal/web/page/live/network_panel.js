@@ -17,9 +17,6 @@ const markup = `
       <p id="nodes" role="status"></p>
       <p id="network-about" class="hint"></p>
       <p class="hint">It keeps running after you end the web UI.</p>
-      <div class="buttons">
-        <button id="add-node">Add a node</button><button id="stop-network" class="danger">Stop the network</button>
-      </div>
     </section>
     <form id="send" aria-labelledby="send-title" autocomplete="off">
       <h2 id="send-title">Send a message</h2>
@@ -38,29 +35,36 @@ const markup = `
         <button class="primary">Set</button>
       </div>
     </form>
-    <form id="write" aria-labelledby="write-title" autocomplete="off">
-      <h2 id="write-title">Write to the shared state</h2>
-      <div class="row">
+    <section id="inspect">
+      <label class="inline"><b>Inspect or remove a node</b><select id="chosen-node"></select></label>
+      <div class="buttons">
+        <button id="add-node">Add a node</button><button id="stop-network" class="danger">Stop the network</button>
+      </div>
+    </section>
+    <section id="history" aria-busy="true">
+      <h2>Messages <b id="message-total"></b></h2>
+      <ul id="sent" class="replays"></ul>
+      <p id="no-messages" class="hint">The nodes hold none yet.</p>
+    </section>
+    <section id="network-faults"></section>
+    <details id="write-fold">
+      <summary><h2 id="write-title">Shared state</h2></summary>
+      <form id="write" class="row" aria-labelledby="write-title" autocomplete="off">
         <label class="wide">Key <input name="key" value="color" required></label>
         <label class="wide">Value <input name="value" value="green" required></label>
         <label>At node <select name="node"></select></label>
         <button>Write</button>
-      </div>
-    </form>
-    <section id="network-faults"></section>
-    <section id="history">
-      <h2>Messages so far</h2>
-      <ul id="sent"></ul>
-      <p class="hint">None yet. Each one is recorded, so that you can replay it.</p>
-    </section>
-    <form id="load" aria-labelledby="load-title" autocomplete="off">
-      <h2 id="load-title">Load</h2>
-      <div class="row">
+      </form>
+      <ul id="writes" class="replays" aria-label="Replays of the latest writes"></ul>
+    </details>
+    <details id="load-fold">
+      <summary><h2 id="load-title">Load</h2></summary>
+      <form id="load" class="row" aria-labelledby="load-title" autocomplete="off">
         <label class="wide inline"><input name="rate" type="number" value="100" min="0.1" max="100000" step="any"
           required> messages/s for ${loadSeconds} s</label>
         <button id="toggle-load">Start</button>
-      </div>
-    </form>
+      </form>
+    </details>
   </div>
   <section id="last-action">
     <h2>Last action as a command</h2>
@@ -91,9 +95,12 @@ export class NetworkPanel {
     onSubmit('write', ({ key, value, node }) => commands.run(['set', '--node', node], [key.trim(), value]));
     onSubmit('set-input', ({ value, node }) => commands.run(['set-input', '--node', node], [value]));
     onSubmit('load', ({ rate }) => this.#toggleLoad(Number(rate)));
-    for (const id of ['send', 'write']) { // on a phone, the picture may be out of view
-      find(id).addEventListener('submit', () => find('picture').scrollIntoView({ block: 'end' }));
+    for (const id of ['send', 'write']) { // in a narrow window, the picture may be out of view
+      find(id).addEventListener('submit', () => find('stage').scrollIntoView({ block: 'nearest' }));
     }
+    this.chooser = /** @type {HTMLSelectElement} */ (find('chosen-node'));
+    this.chooser.addEventListener('change', () =>
+      page.choose(page.sides[0].data.ids.indexOf(Number(this.chooser.value))));
     find('add-node').addEventListener('click', () => commands.run(['add-node']));
     find('stop-network').addEventListener('click', () => this.#stop());
   }
@@ -103,17 +110,23 @@ export class NetworkPanel {
    * @returns {void}
    */
   update(state) {
-    const { ids, computes, protocol, membership, kind, topics } = this.state = state;
-    const conditions = ids.map((id) => this.#conditionOf(id));
+    const { ids, computes, protocol, membership, topology, topics } = this.state = state;
+    const conditions = ids.map((id) => this.conditionOf(id));
     const count = (/** @type {string} */ condition) => conditions.filter((other) => other === condition).length;
     const others = [...new Set(conditions)].filter((condition) => condition !== 'running').sort();
     find('nodes').textContent = [`${amount(count('running'), 'node')} running`,
       ...others.map((condition) => `${count(condition)} ${condition}`)].join(', ');
-    const peers = state.members ? `membership ${membership}` : `topology ${kind}`;
+    const peers = state.members ? `membership ${membership}` : `topology ${topology}`;
     find('network-about').textContent = `Protocol ${protocol}${computes && ` (${computed[computes]})`}, ${peers}.`;
-    find('send').hidden = find('load').hidden = Boolean(computes);
+
+    ['send', 'history', 'load-fold'].forEach((id) => find(id).hidden = Boolean(computes));
     find('set-input').hidden = computes !== 'mean';
-    find('write').querySelector('button').classList.toggle('primary', Boolean(computes) && computes !== 'mean');
+    const onlyWrites = Boolean(computes) && computes !== 'mean';
+    find('write').querySelector('button').classList.toggle('primary', onlyWrites);
+    if (onlyWrites) {
+      find('write-fold').toggleAttribute('open', true);
+    }
+
     find('topics').hidden = topics.length === 0;
     setOptions(find('topics').querySelector('select'),
       [new Option('None: all nodes', ''), ...topics.map((topic) => new Option(topic, topic))]);
@@ -121,18 +134,29 @@ export class NetworkPanel {
       setOptions(menu, ids.map((id, i) =>
         Object.assign(new Option(nodeText(state, i), String(id)), { disabled: conditions[i] !== 'running' })));
     }
+    const allNodes = ids.map((id, i) => new Option(nodeText(state, i), String(id)));
+    setOptions(this.chooser, [new Option('None', ''), ...allNodes]);
   }
 
   /**
    * chooseNode makes the forms act at a node that the user has just selected.
-   * @param {number} id
+   * @param {number | undefined} id undefined if no node is selected
    * @returns {void}
    */
   chooseNode(id) {
-    if (id !== this.chosen && this.#conditionOf(id) === 'running') {
+    if (id === this.chosen) {
+      return;
+    }
+
+    this.chosen = id;
+    const condition = id === undefined ? 'removed' : this.conditionOf(id);
+    this.chooser.value = condition === 'removed' ? '' : String(id);
+    if (condition === 'running') {
       this.nodeMenus.forEach((menu) => menu.value = String(id));
     }
-    this.chosen = id;
+    if (id !== undefined) {
+      find('node').querySelector('h2').scrollIntoView({ block: 'nearest' }); // on a phone, it may be out of view
+    }
   }
 
   /**
@@ -142,8 +166,8 @@ export class NetworkPanel {
    */
   send(id) {
     const form = /** @type {HTMLFormElement} */ (find('send'));
-    if (this.#conditionOf(id) !== 'running') {
-      this.page.fail(new Error(`Node ${id} cannot send (state: ${this.#conditionOf(id)}). Select another node.`));
+    if (this.conditionOf(id) !== 'running') {
+      this.page.fail(new Error(`Node ${id} cannot send (state: ${this.conditionOf(id)}). Select another node.`));
       return;
     }
     form.querySelector('select').value = String(id);
@@ -160,24 +184,25 @@ export class NetworkPanel {
     this.chosen = undefined;
     this.chooseNode(id);
     const input = [...find(form).querySelectorAll('input')].at(-1);
+    find(form).closest('details')?.toggleAttribute('open', true);
     input.focus();
     input.select();
   }
 
   /**
    * @param {number} id
-   * @returns {string} how the node is now, and the faults that name it
+   * @returns {string[]} a line for each fault that names a node, except for those that its condition tells
    */
-  describe(id) {
+  faultsOf(id) {
     const faults = this.state.faults.filter(({ name, nodes }) => nodes?.includes(id) && !/^(pause|crash)/.test(name));
-    return [`State: ${this.#conditionOf(id)}`, ...faults.map(({ fault }) => `Fault: ${fault}`)].join('\n');
+    return faults.map(({ fault }) => `Fault: ${fault}`);
   }
 
   /**
    * @param {number} id
    * @returns {string} such as "running" or "crashed"
    */
-  #conditionOf(id) {
+  conditionOf(id) {
     const { ids, states, faults } = this.state;
     const state = states[ids.indexOf(id)] ?? 'removed';
     if (state === 'stalled') {

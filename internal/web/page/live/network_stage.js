@@ -3,12 +3,13 @@
 import { element, find, fromHTML } from '../base/dom.js';
 import { nodeText } from '../base/words.js';
 import { Members } from '../run/members.js';
+import { Places } from './network_places.js';
 
 /** @typedef {import('./network.js').Data} Data */
 /** @typedef {import('./network.js').State} State */
 
 const root = document.documentElement;
-const maxSent = 5; // entries in the list
+const maxWrites = 5; // entries in the list of the replays of values
 
 const markup = `
   <div id="tense">
@@ -23,14 +24,17 @@ export class Stage {
   #fingerprint = ''; // of the state
   #isStale = false; // the network has changed since the picture was made
   #isBusy = false; // under load
+  #places = new Places();
 
   /**
    * @param {import('../app.js').Page} page
    * @param {import('./network_keys.js').SharedState} keys
+   * @param {(replayed: Data | undefined) => void} onshow is called with each replay, or with nothing for the present
    */
-  constructor(page, keys) {
+  constructor(page, keys, onshow) {
     this.page = page;
     this.keys = keys;
+    this.onshow = onshow;
     find('playback').prepend(fromHTML(markup));
     find('to-present').addEventListener('click', () => this.showPresent());
     const speed = /** @type {HTMLInputElement} */ (find('speed'));
@@ -51,7 +55,6 @@ export class Stage {
     const fingerprint = JSON.stringify({ ...state, members: others });
     this.#isStale ||= fingerprint !== this.#fingerprint;
     this.#fingerprint = fingerprint;
-    find('history').classList.toggle('optional', Boolean(state.computes));
     if (!this.#isStale && members && side && !this.#replayed) {
       side.data.members = members;
       side.recording.members = new Members(members, state.ids, state.names);
@@ -98,13 +101,15 @@ export class Stage {
   }
 
   /**
-   * add lists a new recording and replays it at once, in place of an older one.
+   * add replays a new recording at once, in place of an older one.
    * @param {Data} data
    * @returns {Promise<void>}
    */
   async add(data) {
     const recording = { ...data, messages: this.keys.color(data.messages) };
-    this.#list(recording);
+    if (!recording.traces) {
+      this.#listWrite(recording);
+    }
     await this.#replay(recording);
     const { player } = this.page;
     if (recording.end > 0) {
@@ -113,6 +118,17 @@ export class Stage {
     if (!player.playing) {
       player.go(player.end);
     }
+  }
+
+  /**
+   * play replays a recording that the user has asked for.
+   * @param {Data} recording
+   * @returns {Promise<void>}
+   */
+  async play(recording) {
+    await this.#replay(recording);
+    find('stage').scrollIntoView({ block: 'nearest' });
+    this.page.player.play();
   }
 
   /** @returns {void} */
@@ -124,7 +140,8 @@ export class Stage {
     page.sides = [];
     this.#replayed = undefined;
     this.#fingerprint = '';
-    find('sent').replaceChildren();
+    this.#places.clear();
+    find('writes').replaceChildren();
   }
 
   /**
@@ -147,34 +164,32 @@ export class Stage {
     page.layout = replayed ? '' : 'map'; // without a message there are no rings
     this.#replayed = replayed;
     this.#isStale = false;
-    data.map ??= keepPlaces(page.sides[0]?.data, data);
+    data.map ??= this.#places.mapOf(data);
     root.classList.toggle('resting', !replayed);
     find('tense-name').textContent = replayed ? 'Replay' : 'Live';
     find('tense-about').textContent = about;
-    for (const button of find('sent').querySelectorAll('button')) {
+    for (const button of find('writes').querySelectorAll('button')) {
       button.ariaCurrent = String(Boolean(replayed) && button.value === about);
     }
+    this.onshow(replayed);
+
     await page.show([Object.assign(data, replayed && { title: `Replay: ${entryOf(replayed)[0]}` })]);
+    this.#places.remember(data);
   }
 
   /**
-   * list adds an entry that replays a recording. Old messages come again when they reach further nodes.
+   * listWrite adds an entry that replays how values spread. The nodes keep no paths of values, so only the page has it.
    * @param {Data} recording
    * @returns {void}
    */
-  #list(recording) {
+  #listWrite(recording) {
     const [what, how] = entryOf(recording);
-    const button = element('button', { value: `${what}, ${how}`, title: 'Replay' },
+    const button = element('button', { value: `${what}, ${how}`, title: 'Replay', onclick: () => this.play(recording) },
       element('span', {}, what), ' ', element('small', {}, how));
-    button.addEventListener('click', async () => {
-      await this.#replay(recording);
-      find('picture').scrollIntoView({ block: 'end' });
-      this.page.player.play();
-    });
-    const buttons = [...find('sent').querySelectorAll('button')];
-    const kept = buttons.filter(({ value }) => value !== button.value).slice(0, maxSent - 1);
+    const buttons = [...find('writes').querySelectorAll('button')];
+    const kept = buttons.filter(({ value }) => value !== button.value).slice(0, maxWrites - 1);
     buttons.filter((old) => !kept.includes(old)).forEach((old) => old.parentElement.remove());
-    find('sent').prepend(element('li', {}, button));
+    find('writes').prepend(element('li', {}, button));
   }
 }
 
@@ -197,24 +212,4 @@ function entryOf(recording) {
   const origin = first.origin < 0 ? 'a removed node' : `node ${nodeText(recording, first.origin)}`;
   const how = isNew(first) ? `${first.key ? 'written at' : 'from'} ${origin}` : 'delivered late';
   return [`${text}${more}${topic ? ` (topic ${topic})` : ''}`, how];
-}
-
-/**
- * keepPlaces leaves the nodes of a network on the map where they were, and puts a new one beside a peer.
- * @param {Data | undefined} before
- * @param {Data} data
- * @returns {Data['map']}
- */
-function keepPlaces(before, { kind, seed, ids, edges }) {
-  if (!before?.map || before.kind !== kind || before.seed !== seed) {
-    return undefined;
-  }
-  const places = new Map(before.ids.map((id, i) => [id, { x: before.map.x[i], y: before.map.y[i] }]));
-  const gap = 6000 / Math.sqrt(ids.length);
-  const now = ids.map((id, i) => {
-    const peer = edges?.find((_, end) => edges[end ^ 1] === i); // they are pairs
-    const { x, y } = places.get(ids[peer]) ?? { x: 0, y: 0 };
-    return places.get(id) ?? { x: x + gap * Math.cos(id), y: y + gap * Math.sin(id) };
-  });
-  return { x: now.map(({ x }) => x), y: now.map(({ y }) => y) };
 }

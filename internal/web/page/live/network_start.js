@@ -6,6 +6,7 @@
 /**
  * Choices describe a new network. The server has a default for each, and refuses other fields.
  * @typedef {object} Choices
+ * @property {string} [topology]
  * @property {number} [nodes]
  * @property {string} [protocol]
  * @property {string} [membership]
@@ -22,6 +23,8 @@
  * @property {number} max_nodes
  * @property {number} default_nodes
  * @property {string} default_protocol
+ * @property {import('./network_topologies.js').Topology[]} topologies
+ * @property {string} default_topology
  */
 
 /**

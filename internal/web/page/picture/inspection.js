@@ -101,7 +101,8 @@ export function paintPointedPath(c, view) {
 
   for (const stop of stops.filter(({ index }) => index < 0)) {
     paintOutline(c, view, stop);
-    paintTag(c, `${stop.id} removed`, stop.x, stop.y, 12, pointer, true);
+    const size = Math.max(11, 0.5 * view.radius);
+    paintTag(c, `${stop.id} (removed)`, stop.x, stop.y, size, themes[view.theme].name, false);
   }
 }
 
@@ -132,8 +133,11 @@ function courseOf(view, from, to) {
  */
 function traceArrowhead(c, [x, y], [aheadX, aheadY], size) {
   const direction = Math.atan2(aheadY - y, aheadX - x);
-  const corners = [0, 2.35, -2.35].map((turn) => direction + turn);
-  corners.forEach((angle, i) => c[i === 0 ? 'moveTo' : 'lineTo'](x + size * Math.cos(angle), y + size * Math.sin(angle)));
+  /** @type {(turn: number) => [number, number]} */
+  const corner = (turn) => [x + size * Math.cos(direction + turn), y + size * Math.sin(direction + turn)];
+  c.moveTo(...corner(0));
+  c.lineTo(...corner(0.75 * Math.PI));
+  c.lineTo(...corner(-0.75 * Math.PI));
 }
 
 /**

@@ -13,7 +13,7 @@ import { isComplete } from './selection.js';
 /**
  * @typedef {import('../run/recording.js').Recording & {ids?: number[], edges?: number[], round?: number,
  *   overlay?: import('../run/eager.js').Changes, judged?: object, pace?: object, kind?: string, groups?: number[],
- *   in_cities?: boolean, packets: import('./looks.js').Packets}} Recording
+ *   in_cities?: boolean, traces?: object[], packets: import('./looks.js').Packets}} Recording
  */
 /** @typedef {import('./view.js').View & {recording: Recording}} View */
 
@@ -249,7 +249,7 @@ export function paintPath(c, view) {
   const { radius, chosen, recording } = view;
   const { first } = themes[view.theme];
   const width = Math.max(2, radius * 0.3);
-  if (chosen < 0) {
+  if (chosen < 0 || view.pointedPath.length > 0) {
     return;
   }
   for (const message of range(view.oldest, recording.messages.length)) {

@@ -8,6 +8,7 @@ import { kinds, range } from '../run/recording.js';
 import { paintAudience } from './byzantine.js';
 import { Camera } from './camera.js';
 import { paintEarth } from './geo.js';
+import { paintFormerNodes, paintPeerLinks, paintPointedPath } from './inspection.js';
 import { paintNames, placeNames } from './labels.js';
 import { paintBrokenLinks, paintLinks, paintOwnLinks, paintPath, paintTree } from './links.js';
 import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
@@ -38,8 +39,12 @@ export class View {
   theme = 'dark';
   late = 1; // how long after a message was sent the colors for times end, in µs
   chosen = -1; // a node
-  /** @type {number[]} the nodes that the text of a lesson points at */
+  /** @type {number[]} the peers that the chosen node of a running network reports */
+  peers = [];
+  /** @type {number[]} the nodes that the text of a lesson points at, or that are on pointedPath */
   pointed = [];
+  /** @type {number[]} the IDs on the path that the user points at; the picture may lack some of them */
+  pointedPath = [];
   /** @type {number[]} the nodes that a student has picked for the task of a lesson */
   picked = [];
   /** @type {Set<import('./selection.js').Mark>} the optional marks that the picture has */
@@ -240,6 +245,8 @@ export class View {
     paintLayer(this.links);
     paintFocusedLinks(c, this);
     paintOwnLinks(c, this);
+    paintPeerLinks(c, this);
+    paintFormerNodes(c, this);
     if (members) {
       paintSuspicions(c, this);
       paintProbes(c, this);
@@ -264,6 +271,7 @@ export class View {
     paintHalos(c, this);
 
     paintPath(c, this);
+    paintPointedPath(c, this);
     paintRings(c, this);
     if (judged) { // the path and the ring of the selected node would hide these
       paintDrops(c, this);

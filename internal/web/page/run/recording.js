@@ -41,6 +41,8 @@ export class Recording {
   fault_spans;
   /** @type {number[]} the nodes that are absent at the start */
   newcomers = [];
+  /** @type {number[]} the nodes on paths that a running network no longer has; they are absent all the time */
+  removed = [];
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -52,8 +54,8 @@ export class Recording {
     this.outages = [...listOutages(withoutNulls(data.changes)), ...(data.fault_spans ?? []).flatMap(cutLinks)]
       .sort((a, b) => a.from - b.from);
     this.downtimes = Map.groupBy(this.outages.filter(isOfNode), (outage) => outage.node);
-    /** The first downtime of each newcomer, which ends when it joins. */
-    this.absences = new Set(this.newcomers.map((node) => this.downtimes.get(node)[0]));
+    /** The first downtime of each newcomer, which ends when it joins, and that of each removed node. */
+    this.absences = new Set([...this.newcomers, ...this.removed].map((node) => this.downtimes.get(node)[0]));
     const crashes = this.outages.filter((outage) => isOfNode(outage) && !this.absences.has(outage));
     this.crashes = Map.groupBy(crashes, (outage) => outage.node);
     this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
@@ -176,6 +178,9 @@ export class Recording {
 
   // nextCrash returns when a node loses what it received at time t, or Infinity.
   nextCrash(node, t) {
+    if (this.removed.includes(node)) {
+      return t;
+    }
     return Math.max(t, this.crashes.get(node)?.find(({ to }) => to > t)?.from ?? Infinity);
   }
 

@@ -198,6 +198,9 @@ function nodeEntries(sides, theme) {
   if (sides.some(({ recording }) => recording.crashes.size > 0)) {
     entries.push({ shape: 'cross', color: fault, label: 'crashed' });
   }
+  if (sides.some(({ recording }) => recording.removed.length > 0)) {
+    entries.push({ shape: 'dashed-ring', color: waitingOutline, label: 'removed since' });
+  }
   return entries;
 }
 

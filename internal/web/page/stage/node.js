@@ -32,6 +32,9 @@ function describeDelivery(side, node) {
   const { t, recording: { deliveries, messages } } = side;
   const recording = /** @type {import('../run/recording.js').Recording} */ (side.recording);
   const last = recording.deliveryOf(node, -1, t);
+  if (recording.removed.includes(node)) {
+    return 'removed from the network';
+  }
   if (recording.down(t).includes(node)) {
     return recording.crashed(t).includes(node) ? 'crashed' : 'not joined yet';
   }
