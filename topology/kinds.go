@@ -229,6 +229,9 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 		hint := fmt.Sprintf("%s: %s, %s", withSpaces(param.Name), param.Doc, param.Bounds)
 		return refuseArgument(hint, "%s: %w", UsualName(kind.Name), err)
 	}
+	if s.Values == nil {
+		s.Values = make(map[string]float64)
+	}
 	s.Values[param.Name] = value
 	return nil
 }
