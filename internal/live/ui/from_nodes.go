@@ -82,10 +82,10 @@ type arrivedCopy struct {
 	message    int // the index in Recording.Messages
 }
 
-// byEnd orders copies by their arrival. Of two that arrive together, one may have caused the other, so the shorter path
-// comes first.
+// byEnd orders copies by their arrival. Of two copies of a message that arrive together, one may have caused the
+// other, so the shorter path comes first.
 func byEnd(a, b arrivedCopy) int {
-	return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.path.Len(), b.path.Len()))
+	return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.message, b.message), cmp.Compare(a.path.Len(), b.path.Len()))
 }
 
 // copiesOf lists all copies of a message, with times that count from its acceptance. Nodes do not report when they
