@@ -21,8 +21,15 @@ export function unitFor({ round }, end) {
  * @returns {string} such as "2.5 s" or "round 4"
  */
 export function tickText(value, { name }) {
-  const rounded = Number(value.toPrecision(10));
-  return name === 'rounds' ? `round ${rounded}` : `${rounded} ${name}`;
+  return name === 'rounds' ? `round ${tickNumber(value)}` : `${tickNumber(value)} ${name}`;
+}
+
+/**
+ * @param {number} value
+ * @returns {string} the value without the error of floating-point arithmetic
+ */
+export function tickNumber(value) {
+  return String(Number(value.toPrecision(10)));
 }
 
 /**

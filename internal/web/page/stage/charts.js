@@ -1,6 +1,6 @@
 // @ts-check
 // Curves over time. The table beside them has their numbers, for those who cannot see them.
-import { ticks, tickText } from '../base/axis.js';
+import { tickNumber, ticks } from '../base/axis.js';
 import { element } from '../base/dom.js';
 import { fill, stroke } from '../picture/nodes.js';
 
@@ -119,6 +119,12 @@ export class Chart {
     }
   }
 
+  /** @returns {number[]} the start and the end of the time axis, in the unit */
+  #span() {
+    const [start] = this.#times;
+    return [start, Math.max(this.#times.at(-1), start + 1e-6)];
+  }
+
   /** @returns {number[]} the lowest and the highest value of the vertical axis */
   #range() {
     const { range, isCount } = this.options;
@@ -148,10 +154,12 @@ export class Chart {
     const labels = levels.map((level) => format(Number(level.toPrecision(12))));
     const y = (/** @type {number} */ value) => bottom - (bottom - top) * (value - lowest) / (highest - lowest);
 
-    const [start, end] = [this.#times[0], Math.max(this.#times.at(-1), this.#times[0] + 1e-6)];
-    const tickWidth = widthOf(tickText(Number(end.toPrecision(start > 0 ? 4 : 2)), unit)) + letter;
-    const [left, right] = [0.5 * letter + Math.max(widthOf('100%'), ...labels.map(widthOf)), width - tickWidth / 2];
-    const moments = ticks(start, end, (right - left) / tickWidth, unit.name === 'rounds');
+    // The ticks are plain numbers, and the unit follows only the last one.
+    const [start, end] = this.#span();
+    const numberWidth = Math.max(widthOf('0.5'), widthOf(tickNumber(Number(end.toPrecision(start > 0 ? 4 : 2)))));
+    const left = 0.5 * letter + Math.max(widthOf('100%'), ...labels.map(widthOf));
+    const right = width - numberWidth / 2 - widthOf(` ${unit.name}`);
+    const moments = ticks(start, end, (right - left) / (numberWidth + letter), unit.name === 'rounds');
     const x = (/** @type {number} */ time) => left + (right - left) * (time - start) / (end - start);
 
     fill(c, cssColor('--line'), () => {
@@ -160,8 +168,12 @@ export class Chart {
     });
     Object.assign(c, { fillStyle: cssColor('--dim'), textAlign: 'right' });
     levels.forEach((level, i) => c.fillText(labels[i], left - 0.4 * letter, y(level) + 0.35 * letter));
-    c.textAlign = 'center';
-    moments.forEach((moment) => c.fillText(tickText(moment, unit), x(moment), height - 0.4 * letter));
+    c.textAlign = 'left';
+    for (const moment of moments) {
+      const number = tickNumber(moment);
+      const label = moment === moments.at(-1) ? `${number} ${unit.name}` : number;
+      c.fillText(label, x(moment) - widthOf(number) / 2, height - 0.4 * letter);
+    }
 
     this.#area.style.inset = `${top}px ${width - right}px ${height - bottom}px ${left}px`;
     c.beginPath();
