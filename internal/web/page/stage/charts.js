@@ -17,7 +17,7 @@ export function cssColor(name) {
  * @property {string} name
  * @property {string} color as #rrggbb
  * @property {boolean} [isDashed] by default every second line is
- * @property {boolean} [isBandEdge] it is not drawn itself
+ * @property {boolean} [isBandEdge] it is the lower or the upper edge of a band
  * @property {boolean} [fillsToPrevious] it is the upper edge of a band
  */
 
@@ -203,11 +203,11 @@ export class Chart {
         piece.toReversed().forEach((i) => c.lineTo(x(this.#times[i]), y(below?.[i] ?? 0)));
       }));
     }
-    if (!isBandEdge) {
-      c.lineJoin = 'round';
-      c.setLineDash(isDashed ? [6, 4] : []);
-      stroke(c, color, 2.25, () => pieces.forEach(trace));
-    }
+
+    // The edges keep a band visible when it has shrunk to no height.
+    c.lineJoin = 'round';
+    c.setLineDash(isDashed ? [6, 4] : []);
+    stroke(c, color, isBandEdge ? 1.25 : 2.25, () => pieces.forEach(trace));
   }
 }
 
