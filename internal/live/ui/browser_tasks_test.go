@@ -116,13 +116,38 @@ func writeMarkup(p tab) {
 		"2*3*4 and 2 * 3 * 4, a * b*":  "2*3*4 and 2 * 3 * 4, a * b*",
 		`\*not\* \[this](node:1)`:      "*not* [this](node:1)",
 		"每个**节点**都":                    "每个<strong>节点</strong>都",
+		"(*β*), “**é**”, *f*(x)":       "(<em>β</em>), “<strong>é</strong>”, <em>f</em>(x)",
 		"**<img src=x>**":              "<strong>&lt;img src=x&gt;</strong>",
 		"[x](javascript:alert(1))":     "[x](javascript:alert(1))",
 		"[a](https://a.example/b_(c))": fmt.Sprintf(link, "https://a.example/b_(c)", "a"),
 		"(see http://a.example).":      "(see " + fmt.Sprintf(link, "http://a.example", "http://a.example") + ").",
 		"[the *hub*](node:1..3,9)":     pointer + "the <em>hub</em></span>",
 	} {
-		assert.Equal(p, want, value[string](p, fmt.Sprintf(
-			"import('./lessons/text.js').then(({ paragraphs }) => paragraphs(%q)[0].innerHTML)", text)))
+		assert.Equal(p, want, render(p, text))
 	}
+
+	for _, formula := range []string{
+		"β*S*(1-S)", "(1-p)*k*(n-1)", "n²*k*(n-1)", "µ*t*(1-p)", "𝛽*S*(1-S)", "x[i]*k*(n-1)", "|S|*k*(n-1)",
+		"5%*n*(n-1)", "(1-p)**2 or (1-q)**(n-1)", "a *b*γ",
+	} {
+		assert.Equal(p, formula, render(p, formula))
+	}
+
+	for _, url := range []string{
+		"https://a.example/b", "https://a.example/Erdős–Rényi_(model)", "https://a.example/?b[]=1", "http://[::1]:80/",
+	} {
+		for _, sentence := range []string{
+			"“%s”.", "„%s“", "«%s»", "‘%s’", "[%s]", "%s—and", "%s– and", "%s…", "见%s。然后", "（%s）", "「%s」", "`%s`",
+		} {
+			want := fmt.Sprintf(sentence, fmt.Sprintf(link, url, url))
+			assert.Equal(p, want, render(p, fmt.Sprintf(sentence, url)))
+		}
+	}
+}
+
+// render returns the HTML that the page makes of one paragraph of a lesson.
+func render(p tab, text string) string {
+	p.Helper()
+	return value[string](p, fmt.Sprintf(
+		"import('./lessons/text.js').then(({ paragraphs }) => paragraphs(%q)[0].innerHTML)", text))
 }

@@ -5,16 +5,27 @@ import { element } from '../base/dom.js';
 
 /** @typedef {import('../app.js').Page} Page */
 
-// Emphasis begins and ends at the edge of a word, so that the asterisks in "2*3*4" and "2 * 3 * 4" stay. Only
-// ASCII counts as a word here, because some scripts have no spaces.
+// Emphasis begins and ends at the edge of a word, and does not begin after an operand, so that the asterisks in "2*3*4",
+// "β*S*(1-S)" and "(1-p)*k*(n-1)" stay. Other scripts than those of formulas do not count, because some have no spaces.
+const wordSign = /[\w*\p{Script=Latin}\p{Script=Greek}\p{N}µ\u{1d400}-\u{1d7ff}]/u.source;
+const opening = `(?<!${wordSign}|[)\\]}|%′])`;
+const closing = `(?!${wordSign})`;
+const phrase = /[^\s*](?:[^*]*[^\s*])?/.source;
+
+// A bare URL ends before a quotation mark, a bracket without its partner, or punctuation that needs no space after it.
+// Other punctuation can be inside of it, such as the dash in "Erdős–Rényi", but not at its end.
+const urlSign = /[^\s<>"`\p{Pi}\p{Pf}\p{Ps}\p{Pe}—…。、，；：！？]/u.source;
+const urlPart = `(?:${urlSign}|[([{]${urlSign}*[)\\]}])`;
+const urlEnd = /(?<![.,;:!?'*–،؛؟।])/.source;
+
 const markup = new RegExp([
-  /\\(?<escaped>[*[])/,
-  /(?<![\w*])\*\*(?<strong>[^\s*](?:[^*]*[^\s*])?)\*\*(?![\w*])/,
-  /(?<![\w*])\*(?<emphasized>[^\s*](?:[^*]*[^\s*])?)\*(?![\w*])/,
-  /\[(?<pointer>[^[\]]+)\]\(node:(?<nodes>[^()]*)\)/,
-  /\[(?<label>[^[\]]+)\]\((?<target>https?:\/\/(?:[^\s()]|\([^\s()]*\))+)\)/,
-  /\b(?<address>https?:\/\/(?:[^\s()<>"]|\([^\s()<>"]*\))*(?:[^\s()<>".,;:!?'*]|\([^\s()<>"]*\)))/,
-].map(({ source }) => source).join('|'), 'g');
+  /\\(?<escaped>[*[])/.source,
+  `${opening}\\*\\*(?<strong>${phrase})\\*\\*${closing}`,
+  `${opening}\\*(?<emphasized>${phrase})\\*${closing}`,
+  /\[(?<pointer>[^[\]]+)\]\(node:(?<nodes>[^()]*)\)/.source,
+  /\[(?<label>[^[\]]+)\]\((?<target>https?:\/\/(?:[^\s()]|\([^\s()]*\))+)\)/.source,
+  `\\b(?<address>https?://${urlPart}+)${urlEnd}`,
+].join('|'), 'gu');
 
 /**
  * @param {string} [text] in which blank lines separate paragraphs
