@@ -33,6 +33,18 @@ export function tickNumber(value) {
 }
 
 /**
+ * @param {number} value in the unit
+ * @param {Unit} unit
+ * @returns {string} any moment, with the digits of the page's clock, such as "2.50 s"; a round lasts until the next one
+ */
+export function momentText(value, unit) {
+  if (unit.name === 'rounds') {
+    return tickText(Math.floor(value), unit);
+  }
+  return `${value.toFixed(unit.name === 'ms' ? 1 : 2)} ${unit.name}`;
+}
+
+/**
  * @param {number} start
  * @param {number} end
  * @param {number} most how many ticks have space

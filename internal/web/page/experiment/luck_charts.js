@@ -70,9 +70,10 @@ export function variedMetrics(series) {
  * bandChart draws the coverage of 90% of the runs as a band, and that of the run in the picture as a line.
  * @param {HTMLElement} box
  * @param {Series[]} all
+ * @param {(t: number) => void} onseek
  * @returns {Chart | undefined} none if the runs have no messages
  */
-export function bandChart(box, all) {
+export function bandChart(box, all, onseek) {
   const series = all.filter(({ outcomes }) => outcomes.some(({ times }) => times.length > 0));
   if (series.length === 0) {
     return undefined;
@@ -86,17 +87,17 @@ export function bandChart(box, all) {
   const curves = series.flatMap(({ side, outcomes, shown }) => {
     const sorted = times.map((t) => outcomes.map((outcome) => coverageAt(outcome, t)).sort(ascending));
     const [low, high] = bandEdges.map((edge) => sorted.map((values) => quantile(values, edge)));
-    const [band, line] = all.length > 1 ? [side.data.title, ''] : ['90% of the runs', `seed ${shown.seed}`];
+    const band = all.length > 1 ? side.data.title : '90% of the runs';
     return [
       { name: '', color: side.color, isBandEdge: true, values: low },
       { name: band, color: side.color, isBandEdge: true, fillsToPrevious: true, values: high },
-      { name: line, color: all.length > 1 ? side.color : cssColor('--text'), isDashed: false,
+      { name: `seed ${shown.seed}`, color: all.length > 1 ? side.color : cssColor('--text'), isDashed: false,
         values: times.map((t) => coverageAt(shown, t)) },
     ];
   });
   const title = `Coverage in ${all.length > 1 ? '90% of ' : ''}${amount(series[0].outcomes.length, 'run')}`;
   const chart = new Chart(box, title, { lines: curves, unit: unitFor(series[0].side.recording, end * unit),
-    range: [0, 100], format: (value) => `${value}%`, isTall: true });
+    range: [0, 100], format: (value) => `${value}%`, isTall: true, onseek });
   chart.set(times.map((t) => t * unit), ...curves.map(({ values }) => values));
   return chart;
 }
@@ -124,11 +125,19 @@ export function histograms(series, metric, play) {
     const tallest = Math.max(...[...bins.values()].map(({ length }) => length));
     const bars = range(0, binOf(highest) + 1).map((i) => {
       const bin = bins.get(i);
-      const farthest = bin && (bin[0].value < median ? bin[0] : bin.at(-1));
-      return !bin ? element('span') : bar(bin.length, tallest, {
+      if (!bin) {
+        return element('span');
+      }
+
+      const farthest = bin[0].value < median ? bin[0] : bin.at(-1);
+      const button = bar(bin.length, tallest, {
         title: `${amount(bin.length, 'run')}; play seed ${farthest.seed}, with ${write(farthest.value)}`,
         ariaCurrent: String(bin.some(({ seed }) => seed === each.shown.seed)), onclick: () => play(farthest.seed),
       });
+
+      const edges = new Set([write(bin[0].value), write(bin.at(-1).value)]);
+      button.dataset.values = `${amount(bin.length, 'run')}: ${[...edges].join(' to ')}`;
+      return button;
     });
     const ends = [...new Set([lowest, highest])].map((end) => element('span', {}, write(end)));
     const box = element('div', { className: 'histogram side' }, element('div', { className: 'bars' }, ...bars),

@@ -1,8 +1,10 @@
 // @ts-check
 // Curves over time. The table beside them has their numbers, for those who cannot see them.
-import { tickNumber, ticks } from '../base/axis.js';
+import { momentText, tickNumber, ticks } from '../base/axis.js';
 import { element } from '../base/dom.js';
+import { countUntil } from '../base/search.js';
 import { fill, stroke } from '../picture/nodes.js';
+import { Readout } from './readout.js';
 
 /**
  * @param {string} name of a color of style.css, which has one for each theme
@@ -25,6 +27,8 @@ export function cssColor(name) {
  * @typedef {object} ChartOptions
  * @property {Line[]} lines
  * @property {(value: number) => string} [format] writes a value beside the vertical axis
+ * @property {(value: number) => string} [formatWithUnit] writes a value under the pointer; by default format does
+ * @property {(t: number) => void} [onseek] gets the time of a click, in µs
  * @property {number[]} [range] of the vertical axis
  * @property {import('../base/axis.js').Unit} [unit] of the time
  * @property {{value: number, label: string}[]} [limits] horizontal lines
@@ -33,16 +37,15 @@ export function cssColor(name) {
  * @property {boolean} [hasKey] by default only if there are several lines
  */
 
-/** @typedef {{x: (time: number) => number, y: (value: number) => number, left: number}} Scales */
+/** @typedef {{x: (t: number) => number, y: (value: number) => number, left: number}} Scales */
 
 export class Chart {
-  /** @type {number[]} in the unit */
+  /** @type {number[]} in µs */
   #times = [];
   /** @type {(number | null)[][]} by line */
   #values = [];
   #canvas = element('canvas');
-  #cursor = element('div', { className: 'cursor' });
-  #area = element('div', { className: 'area' }, this.#cursor); // covers the curves
+  #readout;
 
   /**
    * @param {HTMLElement} box to which the chart is added
@@ -53,16 +56,16 @@ export class Chart {
     const { lines, hasKey = lines.length > 1 } = options;
     this.options = { format: String, unit: { length: 1000, name: 'ms' }, ...options };
     this.lines = lines.map((line, i) => ({ ...line, isDashed: line.isDashed ?? (i % 2 === 1 && !line.isBandEdge) }));
-    this.key = this.lines.map(({ name, isBandEdge, isDashed }) =>
-      element('li', { className: isBandEdge ? 'band' : isDashed ? 'dashed' : '', title: name, hidden: !name }, name));
+    this.key = this.lines.map((line) => element('li', { title: line.name, hidden: !line.name }));
+    this.#readout = new Readout((position) => this.#read(position), options.onseek);
 
     const ariaLabel = `${title}: ${lines.map((line) => line.name).filter(Boolean).join(', ')}`;
     this.box = element('div', { className: 'chart', role: 'img', ariaLabel }, element('h2', {}, title),
       element('ul', { className: 'key', hidden: !hasKey }, ...this.key),
-      element('div', { className: options.isTall ? 'plot tall' : 'plot' }, this.#canvas, this.#area));
+      element('div', { className: options.isTall ? 'plot tall' : 'plot' }, this.#canvas, this.#readout.area),
+      this.#readout.box);
     box.append(this.box);
 
-    this.#area.onpointermove = ({ offsetX }) => this.#cursor.style.left = `${offsetX}px`;
     this.resized = new ResizeObserver(() => this.#draw());
     this.resized.observe(this.#canvas);
     this.recolor(lines);
@@ -74,7 +77,7 @@ export class Chart {
    * @returns {void}
    */
   set(times, ...values) {
-    this.#times = times.map((t) => t / this.options.unit.length);
+    this.#times = times;
     this.#values = values;
     this.#draw();
   }
@@ -87,7 +90,7 @@ export class Chart {
   recolor(lines) {
     lines.forEach(({ color }, i) => {
       this.lines[i].color = color;
-      this.key[i].style.setProperty('--color', color);
+      this.key[i].replaceChildren(sampleOf(this.lines[i]));
     });
     this.#draw();
   }
@@ -95,7 +98,54 @@ export class Chart {
   /** @returns {void} */
   remove() {
     this.resized.disconnect();
+    this.#readout.remove();
     this.box.remove();
+  }
+
+  /**
+   * @param {number} position a fraction of the time axis
+   * @returns {import('./readout.js').Reading | undefined} for the point that is nearest to it, if there is any
+   */
+  #read(position) {
+    if (this.#times.length === 0) {
+      return undefined;
+    }
+
+    const [start, end] = this.#span();
+    const point = nearest(this.#times, start + position * (end - start));
+    const t = this.#times[point];
+
+    const [lowest, highest] = this.#range();
+    const dots = this.lines.flatMap(({ color }, i) => {
+      const value = this.#values[i][point];
+      const isVisible = Number.isFinite(value) && lowest <= value && value <= highest;
+      return isVisible ? [{ x: (t - start) / (end - start), y: (value - lowest) / (highest - lowest), color }] : [];
+    });
+
+    const rows = this.lines.flatMap((line, i) => {
+      const isLowerEdge = line.isBandEdge && !line.fillsToPrevious; // the row of the upper edge has both values
+      return isLowerEdge ? [] : [{ sample: sampleOf(line), value: this.#valueText(i, point) }];
+    });
+
+    const { unit } = this.options;
+    return { t, time: momentText(t / unit.length, unit), rows, dots };
+  }
+
+  /**
+   * @param {number} index of a line
+   * @param {number} point an index of the times
+   * @returns {string} its value; of a band, the values of both edges unless they are the same
+   */
+  #valueText(index, point) {
+    const { format, formatWithUnit = format } = this.options;
+    const indexes = this.lines[index].fillsToPrevious ? [index - 1, index] : [index];
+    const values = indexes.map((i) => this.#values[i][point]);
+    if (!values.every(Number.isFinite)) {
+      return 'no value';
+    }
+
+    const texts = values.map((value) => formatWithUnit(shortened(value)));
+    return [...new Set(texts)].join(' to ');
   }
 
   /** @returns {void} */
@@ -117,12 +167,14 @@ export class Chart {
       fill(c, cssColor('--text'), () => c.rect(scales.left, Math.round(scales.y(value)), width, 1));
       c.fillText(label, scales.left + 8, scales.y(value) - 4);
     }
+
+    this.#readout.update();
   }
 
-  /** @returns {number[]} the start and the end of the time axis, in the unit */
+  /** @returns {number[]} the start and the end of the time axis, in µs */
   #span() {
     const [start] = this.#times;
-    return [start, Math.max(this.#times.at(-1), start + 1e-6)];
+    return [start, Math.max(this.#times.at(-1), start + 1e-6 * this.options.unit.length)];
   }
 
   /** @returns {number[]} the lowest and the highest value of the vertical axis */
@@ -155,7 +207,7 @@ export class Chart {
     const y = (/** @type {number} */ value) => bottom - (bottom - top) * (value - lowest) / (highest - lowest);
 
     // The ticks are plain numbers, and the unit follows only the last one.
-    const [start, end] = this.#span();
+    const [start, end] = this.#span().map((t) => t / unit.length);
     const numberWidth = Math.max(widthOf('0.5'), widthOf(tickNumber(Number(end.toPrecision(start > 0 ? 4 : 2)))));
     const left = 0.5 * letter + Math.max(widthOf('100%'), ...labels.map(widthOf));
     const right = width - numberWidth / 2 - widthOf(` ${unit.name}`);
@@ -175,11 +227,11 @@ export class Chart {
       c.fillText(label, x(moment) - widthOf(number) / 2, height - 0.4 * letter);
     }
 
-    this.#area.style.inset = `${top}px ${width - right}px ${height - bottom}px ${left}px`;
+    this.#readout.area.style.inset = `${top}px ${width - right}px ${height - bottom}px ${left}px`;
     c.beginPath();
     c.rect(left, top - 2, right - left, bottom - top + 4);
     c.clip();
-    return { x, y, left };
+    return { x: (t) => x(t / unit.length), y, left };
   }
 
   /**
@@ -219,4 +271,35 @@ function piecesOf(values) {
   const pieces = [[]];
   values.forEach((value, i) => Number.isFinite(value) ? pieces.at(-1).push(i) : pieces.push([]));
   return pieces.filter((piece) => piece.length > 0);
+}
+
+/**
+ * @param {Line} line
+ * @returns {HTMLElement} its name, after a short piece of it
+ */
+function sampleOf({ name, color, isBandEdge, isDashed }) {
+  const sample = element('span', { className: 'sample' }, name);
+  sample.classList.toggle('band', Boolean(isBandEdge));
+  sample.classList.toggle('dashed', isDashed);
+  sample.style.setProperty('--color', color);
+  return sample;
+}
+
+/**
+ * @param {number[]} times ascending, and at least one
+ * @param {number} t not before the first of them
+ * @returns {number} the index of the time that is nearest to t
+ */
+function nearest(times, t) {
+  const before = countUntil(times, t) - 1;
+  const isNearerToNext = before + 1 < times.length && times[before + 1] - t < t - times[before];
+  return isNearerToNext ? before + 1 : before;
+}
+
+/**
+ * @param {number} value
+ * @returns {number} the value with four digits, or with all digits before the point
+ */
+function shortened(value) {
+  return Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(4));
 }
