@@ -18,6 +18,7 @@ const loadLines = {
   'Time to the last delivery (ms)': ['slowest'],
   'Traffic (kB/s)': ['kilobytes'],
 };
+const lineUnits = { deliveries: 'per second', slowest: 'ms', kilobytes: 'kB/s' }; // by the first line of a chart
 const estimateLines = ['lowest', 'highest'];
 
 export class LoadCharts {
@@ -150,7 +151,8 @@ function pointOf(before, now) {
  * @returns {Chart}
  */
 function newChart(box, title, names) {
-  const options = { lines: linesOf(names), format: number, unit: seconds };
+  const formatWithUnit = (/** @type {number} */ value) => `${number(value)} ${lineUnits[names[0]] ?? ''}`.trim();
+  const options = { lines: linesOf(names), format: number, formatWithUnit, unit: seconds };
   return new Chart(box, title, /** @type {ConstructorParameters<typeof Chart>[2]} */ (options));
 }
 

@@ -21,8 +21,11 @@ export function curveCharts(sides) {
     if (chart === 'estimate') {
       return { title: 'Estimates', lines, options: { format, range: estimateRange(sides), isTall: true } };
     }
-    const namesUnit = unit !== 'time' && title.endsWith(` ${unit}`);
-    return { title: namesUnit ? title : title + unitText(unit, sides[0]), lines, options: { format } };
+
+    const name = unitName(unit, sides[0]);
+    const formatWithUnit = (/** @type {number} */ value) => `${format(value)} ${name}`.trim();
+    const namesUnit = name === '' || unit !== 'time' && title.endsWith(` ${unit}`);
+    return { title: namesUnit ? title : `${title} (${name})`, lines, options: { format, formatWithUnit } };
   });
 }
 
@@ -67,11 +70,11 @@ function estimateRange(sides) {
 /**
  * @param {string} unit of a metric
  * @param {Side} side
- * @returns {string} what follows the title of its chart
+ * @returns {string} what follows a value of it; "" for a plain number
  */
-function unitText(unit, { recording }) {
+function unitName(unit, { recording }) {
   if (unit === 'time') {
-    return recording.round ? ' (rounds)' : ' (s)';
+    return recording.round ? 'rounds' : 's';
   }
-  return ['', 'fraction', 'ratio', 'value'].includes(unit) ? '' : ` (${unit})`;
+  return ['', 'fraction', 'ratio', 'value'].includes(unit) ? '' : unit;
 }

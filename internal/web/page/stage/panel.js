@@ -81,7 +81,7 @@ export class Figures {
     const { judged, packets } = sides[0].recording;
     if (this.hasTraffic && (!judged || packets.kind.length > 0)) {
       const flying = spreading.map((side) => lineOf(side, (t) => inFlight(side.recording, t)));
-      charts.push(this.#chart(sides, 'Packets in flight', flying, { format: number, isCount: true }, end));
+      charts.push(this.#chart(sides, 'Packets in flight', flying, counting('packet'), end));
     }
     return charts;
   }
@@ -119,7 +119,7 @@ export class Figures {
     });
     const title = ids.size === 1 ? `Opinions about node ${[...ids][0]} (nodes)`
       : `Opinions about ${amount(ids.size, 'node')}, added up`;
-    return lines.length > 0 ? [this.#chart(sides, title, lines, { format: number, isCount: true, hasKey: true })] : [];
+    return lines.length > 0 ? [this.#chart(sides, title, lines, { ...counting('node'), hasKey: true })] : [];
   }
 
   /**
@@ -200,6 +200,14 @@ function styleOf(sides, side, name, color) {
 function inFlight(recording, t) {
   const { round } = recording;
   return recording.flying(round ? (Math.floor(t / round) + 0.5) * round : t);
+}
+
+/**
+ * @param {string} thing a noun in the singular
+ * @returns {Partial<import('./charts.js').ChartOptions>} those of a chart that counts such things
+ */
+function counting(thing) {
+  return { format: number, formatWithUnit: (count) => amount(count, thing), isCount: true };
 }
 
 function lineOf(side, value) {
