@@ -58,7 +58,10 @@ export class Caption {
       setText(this.outcome, isAtCut ? 'The run goes on, but is too large to show.' : '\u00a0');
       this.box.classList.add('failed');
     } else if (!this.side.data.judged) {
-      setText(this.outcome, describeMesh(this.side.view, t) || describeSpreaders(this.side.view, t));
+      const { view } = this.side;
+      const outcome = describeEnd(this.side, t) || describeMesh(view, t) || describeSpreaders(view, t);
+      const blank = mayEndEarly(this.side) ? '\u00a0' : ''; // keeps the line, so that the network does not move
+      setText(this.outcome, outcome || blank);
     }
     setText(this.figure, figure);
     setText(this.count, count);
@@ -156,4 +159,23 @@ function describeSpreaders(view, t) {
     return `The run has ended, with ${number(count)} still spreading`;
   }
   return count === 0 ? 'No node is spreading' : `${amount(count, 'node')} ${count === 1 ? 'is' : 'are'} spreading`;
+}
+
+/**
+ * @param {Side} side
+ * @returns {boolean} whether the other side can outlast its run while its nodes would still be active
+ */
+function mayEndEarly({ recording }) {
+  return Boolean(recording.estimates ?? recording.members) && document.documentElement.matches('.two');
+}
+
+/**
+ * @param {Side} side
+ * @param {number} t
+ * @returns {string} that the picture has stopped at the end of the run; "" until then
+ */
+function describeEnd(side, t) {
+  const { runEnd, round } = side.recording;
+  const hasEnded = t > runEnd && mayEndEarly(side);
+  return hasEnded ? `This run ended ${round ? 'in' : 'at'} ${side.time(runEnd)}` : '';
 }
