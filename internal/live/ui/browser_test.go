@@ -41,6 +41,7 @@ func TestLongThePage(t *testing.T) {
 	t.Run("memberships", func(t *testing.T) { testMemberships(t, ctx) })
 	t.Run("picture", func(t *testing.T) { testPicture(t, ctx) })
 	t.Run("causes", func(t *testing.T) { testCauses(t, ctx) })
+	t.Run("charts", func(t *testing.T) { testCharts(t, ctx) })
 	t.Run("lessons", func(t *testing.T) { testLessons(t, ctx) })
 	t.Run("live network", func(t *testing.T) { testLiveNetwork(t, ctx) })
 }

@@ -35,13 +35,15 @@ export function tickNumber(value) {
 /**
  * @param {number} value in the unit
  * @param {Unit} unit
- * @returns {string} any moment, with the digits of the page's clock, such as "2.50 s"; a round lasts until the next one
+ * @returns {string} a moment between ticks, as the page's clock writes it: "round 4", "62.3 ms" or "2.50 s"
  */
 export function momentText(value, unit) {
   if (unit.name === 'rounds') {
     return tickText(Math.floor(value), unit);
   }
-  return `${value.toFixed(unit.name === 'ms' ? 1 : 2)} ${unit.name}`;
+
+  const milliseconds = unit.name === 's' ? 1000 * value : value;
+  return milliseconds < 1000 ? `${milliseconds.toFixed(1)} ms` : `${(milliseconds / 1000).toFixed(2)} s`;
 }
 
 /**

@@ -6,6 +6,8 @@ import { countUntil } from '../base/search.js';
 import { fill, stroke } from '../picture/nodes.js';
 import { Readout } from './readout.js';
 
+const maxTimeTicks = 12; // more would only clutter a wide chart
+
 /**
  * @param {string} name of a color of style.css, which has one for each theme
  * @returns {string}
@@ -211,7 +213,8 @@ export class Chart {
     const numberWidth = Math.max(widthOf('0.5'), widthOf(tickNumber(Number(end.toPrecision(start > 0 ? 4 : 2)))));
     const left = 0.5 * letter + Math.max(widthOf('100%'), ...labels.map(widthOf));
     const right = width - numberWidth / 2 - widthOf(` ${unit.name}`);
-    const moments = ticks(start, end, (right - left) / (numberWidth + letter), unit.name === 'rounds');
+    const mostTicks = Math.min(maxTimeTicks, (right - left) / (numberWidth + letter));
+    const moments = ticks(start, end, mostTicks, unit.name === 'rounds');
     const x = (/** @type {number} */ time) => left + (right - left) * (time - start) / (end - start);
 
     fill(c, cssColor('--line'), () => {
