@@ -28,6 +28,7 @@ func testLessons(t *testing.T, ctx context.Context) {
 		"on a phone":               takeALessonOnAPhone,
 		"conflicting writes merge": mergeWrites,
 		"a false suspicion":        restOnAFalseSuspicion,
+		"the moment of an answer":  lookAtTheDifference,
 		"in a saved page":          takeASavedLesson,
 		"back and forward":         walkTheHistory,
 		"a double click":           doubleClickForTheAnswer,
@@ -203,6 +204,28 @@ func restOnAFalseSuspicion(p tab) {
 		shownTexts(p, ".side-row:first-child li"), "both are about node 7")
 	p.press(kb.End)
 	assert.Equal(p, "6 false", p.text(".coverage"))
+}
+
+func lookAtTheDifference(p tab) {
+	p.open("show=lesson&lesson=11&step=1")
+	expectStep(p, "11", "Step 1 of 4")
+	p.click("#step-on")
+	assert.Equal(p, "round 15", p.text("#clock b"))
+	assert.Equal(p, []string{"±0.15", "±8.2"}, shownTexts(p, ".coverage"))
+
+	const captionHeight = "gossip.sides[0].caption.offsetHeight"
+	height := value[int](p, captionHeight)
+	p.press(kb.End)
+	assert.Equal(p, "round 194", p.text("#clock b"), "the student can leave that moment")
+	assert.Equal(p, "This run ended in round 15", p.text("figure:first-of-type .outcome"))
+	assert.Empty(p, strings.TrimSpace(p.text("figure:last-of-type .outcome")))
+	assert.Equal(p, height, value[int](p, captionHeight), "or the network would move")
+
+	p.open("show=lesson&lesson=1&step=2")
+	expectStep(p, "1", "Step 2 of 4")
+	p.click("#step-on")
+	assert.Equal(p, "62.3 ms", p.text("#clock b"))
+	assert.Equal(p, []string{"5 of 32 nodes", "32 of 32 nodes"}, shownTexts(p, ".count"))
 }
 
 func takeASavedLesson(p tab) {

@@ -3,13 +3,16 @@ package lesson
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
+	"time"
 	"unicode/utf8"
 
 	"gossip/internal/base/problem"
@@ -155,10 +158,15 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	if err != nil {
 		return err
 	}
-	largest, err := tryRuns(ctx, sides, recorder)
+	runs, err := tryRuns(ctx, sides, recorder)
 	if err != nil {
 		return err
 	}
+	if err := s.checkLookAt(runs); err != nil {
+		return err
+	}
+
+	largest := slices.MaxFunc(runs, func(a, b *recording.Recording) int { return len(a.IDs) - len(b.IDs) })
 	if err := s.checkPointers(largest); err != nil {
 		return err
 	}
@@ -178,10 +186,31 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	return s.checkConditions(shown)
 }
 
-// tryRuns makes the runs of a step as the page will request them. It returns the run with the most nodes.
-func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) (
-	largest *recording.Recording, _ error) {
-	var hasRounds []bool // for each side, whether its time is measured in rounds
+// checkLookAt refuses a moment for the answer that is outside of the runs.
+func (s *lessonStep) checkLookAt(runs []*recording.Recording) error {
+	if s.LookAt == nil {
+		return nil
+	}
+
+	unit, unitLength := "seconds", time.Second.Microseconds()
+	if runs[0].Round > 0 {
+		unit, unitLength = "rounds", runs[0].Round
+	}
+	var end float64
+	for _, run := range runs {
+		end = max(end, float64(run.End)/float64(unitLength))
+	}
+
+	if isInRun := 0 <= *s.LookAt && *s.LookAt <= end; !isInRun {
+		return problem.Usagef("look_at = %g is outside of the run", *s.LookAt).
+			WithHint(fmt.Sprintf("write a time in %s, from 0 to %g", unit, end))
+	}
+	return nil
+}
+
+// tryRuns makes the runs of a step as the page will request them, one for each side.
+func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) ([]*recording.Recording, error) {
+	var runs []*recording.Recording
 	for i, side := range sides {
 		run, err := recorder.Run(ctx, side)
 		if err != nil {
@@ -195,16 +224,12 @@ func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorde
 			}
 			return nil, problem.Wrap(err, "%s", where)
 		}
-
-		if largest == nil || len(run.IDs) > len(largest.IDs) {
-			largest = run
-		}
-		hasRounds = append(hasRounds, run.Round > 0)
+		runs = append(runs, run)
 	}
 
-	if len(hasRounds) == 2 && hasRounds[0] != hasRounds[1] {
+	if len(runs) == 2 && (runs[0].Round > 0) != (runs[1].Round > 0) {
 		return nil, problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
 			WithHint("set synchronous on both sides or on neither")
 	}
-	return largest, nil
+	return runs, nil
 }

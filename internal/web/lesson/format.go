@@ -29,6 +29,7 @@ type tomlKey struct {
 const (
 	tomlString   = "a string"
 	tomlInteger  = "an integer"
+	tomlNumber   = "a number"
 	tomlStrings  = "an array of strings"
 	tomlIntegers = "an array of integers"
 	tomlTables   = "an array of tables"
@@ -52,9 +53,10 @@ var stepKeys = map[string]tomlKey{
 		item:    "answer",
 		keys:    answerKeys,
 	},
-	"right": {kind: tomlInteger, example: "right = 1"},
-	"look":  {kind: tomlString, example: `look = "The message travels in both directions."`},
-	"facts": {kind: tomlStrings, example: `facts = ["coverage = 1"]`},
+	"right":   {kind: tomlInteger, example: "right = 1"},
+	"look":    {kind: tomlString, example: `look = "The message travels in both directions."`},
+	"look_at": {kind: tomlNumber, example: "look_at = 0.25 for a time in seconds, or look_at = 15 for a round"},
+	"facts":   {kind: tomlStrings, example: `facts = ["coverage = 1"]`},
 
 	"click":    {kind: tomlString, example: `click = "fault=crash {nodes} at 0s", or click = "from={nodes}"`},
 	"goal":     {kind: tomlString, example: `goal = "lowest coverage"`},
@@ -153,6 +155,9 @@ func hasKind(value any, kind string) (ok bool) {
 		_, ok = value.(string)
 	case tomlInteger:
 		_, ok = value.(int64)
+	case tomlNumber:
+		_, isFloat := value.(float64)
+		ok = isFloat || hasKind(value, tomlInteger)
 	case tomlStrings:
 		_, ok = arrayOf[string](value)
 	case tomlIntegers:
@@ -203,6 +208,10 @@ func (l *Lesson) checkForm(path string) error {
 func (s *lessonStep) checkForm() error {
 	if isBlank(s.Settings) {
 		return missingKey("settings", stepKeys)
+	}
+	if s.LookAt != nil && len(s.Answers) == 0 {
+		return problem.Usagef("look_at is the moment that is shown with the right answer, but the step has no answers").
+			WithHint("add a question with answers, or remove look_at")
 	}
 	if s.hasTask() {
 		return s.readTask()

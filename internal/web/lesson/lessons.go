@@ -45,6 +45,9 @@ type lessonStep struct {
 	Look     string         `json:"look,omitempty"`  // the explanation that is shown after the run
 	Facts    []string       `json:"facts"`           // conditions that verify the numbers in the texts
 
+	// LookAt is the moment that the picture shows with the answer, in seconds, or in rounds if the run has them.
+	LookAt *float64 `json:"look_at,omitempty" toml:"look_at"`
+
 	// A task takes the place of Answers: students pick nodes in the picture, as many as Solution has.
 	Click    string  `json:"click,omitempty"` // the settings that the picks add, as a URL query with nodesPlaceholder
 	Goal     string  `json:"goal,omitempty"`  // such as "lowest coverage"

@@ -49,6 +49,29 @@ func TestLessonsTellTheTruth(t *testing.T) {
 	}
 }
 
+// TestLessonsLookAtTheDifference requires that at the moment that is shown with an answer, one side has just finished,
+// and the other has not.
+func TestLessonsLookAtTheDifference(t *testing.T) {
+	for _, lesson := range readLessons(t, nil) {
+		for _, step := range lesson.allSteps() {
+			if step.LookAt == nil {
+				continue
+			}
+
+			var ends []float64
+			for _, side := range form.Sides(ParseQuery(step.Settings)) {
+				outcome, err := recording.Recorder{}.Measure(t.Context(), side)
+				require.NoError(t, err)
+				ends = append(ends, cmp.Or(outcome.Metrics["t_last"], outcome.Metrics["t_agree"], outcome.Metrics["rounds"]))
+			}
+
+			assert.GreaterOrEqual(t, *step.LookAt, slices.Min(ends), step.Heading)
+			assert.InEpsilon(t, slices.Min(ends), *step.LookAt, 0.01, step.Heading)
+			assert.Less(t, *step.LookAt, slices.Max(ends), step.Heading)
+		}
+	}
+}
+
 // TestSolutionsAreTheBest compares the solution of each task with all choices that differ from it in one node.
 func TestSolutionsAreTheBest(t *testing.T) {
 	for _, lesson := range readLessons(t, nil) {

@@ -4,7 +4,7 @@
 import { saved } from '../base/backend.js';
 import { element, find, fromHTML } from '../base/dom.js';
 import { looksOf } from '../experiment/settings.js';
-import { Quiz } from './quiz.js';
+import { momentOfAnswer, Quiz } from './quiz.js';
 import { isOwn, overviewItem, screensOf, showFailure, showOverview } from './screens.js';
 import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
 import { settingsWith, Task } from './task.js';
@@ -22,6 +22,7 @@ import { listenToPointers, paragraphs, showPointers } from './text.js';
  * @property {{text: string, why?: string}[]} [answers]
  * @property {number} [right] counted from 1
  * @property {string} [look]
+ * @property {number} [look_at] the moment to show with the answer, in seconds or in rounds
  * @property {string} [click] the settings that a task adds, with {nodes} for those that the student picks
  * @property {number[]} [solution] of the task
  * @property {{metric: string, label: string, unit: string, is_lowest: boolean}} [target] its goal
@@ -371,11 +372,9 @@ class Lessons {
     }
     this.update();
 
-    // A false accusation is taken back before the end, whose picture would hide it.
-    const mistakes = page.sides.filter(({ recording }) => recording.showsDetection)
-      .flatMap(({ recording }) => recording.detection.worstMistake() ?? []);
-    page.player.playing &&= mistakes.length === 0;
-    page.player.go(mistakes[0] ?? page.player.t);
+    const moment = momentOfAnswer(quiz.step, page.sides);
+    page.player.playing &&= moment === undefined;
+    page.player.go(moment ?? page.player.t);
     scrollToResult();
   }
 }

@@ -82,3 +82,21 @@ export class Quiz {
 export function explanation(mark, title, text) {
   return element('div', { className: mark }, element('h3', {}, ...inline(title, true)), ...paragraphs(text));
 }
+
+/**
+ * @param {Step} step
+ * @param {import('../stage/side.js').Side[]} sides
+ * @returns {number | undefined} the moment to show with its answer, in µs; none if the end of the run will do
+ */
+export function momentOfAnswer(step, sides) {
+  const recordings = sides.map(({ recording }) => recording);
+  if (step.look_at !== undefined) {
+    const unit = recordings[0].round || 1e6;
+    return Math.round(step.look_at * unit);
+  }
+
+  // A false accusation is taken back before the end, whose picture would hide it.
+  const detecting = recordings.filter(({ showsDetection }) => showsDetection);
+  const mistakes = detecting.flatMap(({ detection }) => detection.worstMistake() ?? []);
+  return mistakes[0];
+}
