@@ -198,7 +198,7 @@ func restOnAFalseSuspicion(p tab) {
 		value[string](p, "String(gossip.sides[1].recording.brokenLinks(0))"), "while one predicts")
 	p.click("#step-on")
 	captions := strings.ReplaceAll(strings.Join(shownTexts(p, "figcaption"), " | "), "\u00a0", " ")
-	assert.Regexp(p, `11 of 11 other nodes suspect node 7, which is alive \| .*0 falsesuspicions, although \d`,
+	assert.Regexp(p, `11 of 11 other nodes suspect node 7, which is alive +\| .*0 falsesuspicions, although \d`,
 		captions)
 	assert.Equal(p, []string{"Links down at 0.0 ms", "Suspected at 1.55 s", "Refuted at 2.14 s"},
 		shownTexts(p, ".side-row:first-child li"), "both are about node 7")

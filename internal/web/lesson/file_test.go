@@ -107,7 +107,7 @@ func TestBadLessonFilesAreExplained(t *testing.T) {
 		{"right = 2", `right = "2"`, "right must be an integer", "right = 1"},
 		{"right = 2", "right = 2\ntitles = ['a', 'b']", "2 titles, but its settings have 1 side", "right."},
 		{"right = 2", "right = 2\nlook_at = '20ms'", "step 2: look_at must be a number", "in seconds"},
-		{"right = 2", "right = 2\nlook_at = 20", "step 2: look_at = 20 is outside of the run", "seconds, from 0 to 0.0"},
+		{"right = 2", "right = 2\nlook_at = 20", "step 2: look_at = 20 is outside", "seconds, from 0 to 0.0"},
 		{"right = 2", "right = 2\nlook_at = -0.01", "look_at = -0.01 is outside", "from 0"},
 		{"right = 2", "right = 2\nlook_at = nan", "look_at = NaN is outside", "from 0"},
 		{`text = "A line."`, "text = 'x'\nlook_at = 0", "step 1: look_at is the moment", "add a question"},

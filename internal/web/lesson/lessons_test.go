@@ -62,7 +62,9 @@ func TestLessonsLookAtTheDifference(t *testing.T) {
 			for _, side := range form.Sides(ParseQuery(step.Settings)) {
 				outcome, err := recording.Recorder{}.Measure(t.Context(), side)
 				require.NoError(t, err)
-				ends = append(ends, cmp.Or(outcome.Metrics["t_last"], outcome.Metrics["t_agree"], outcome.Metrics["rounds"]))
+
+				metrics := outcome.Metrics
+				ends = append(ends, cmp.Or(metrics["t_last"], metrics["t_agree"], metrics["rounds"]))
 			}
 
 			assert.GreaterOrEqual(t, *step.LookAt, slices.Min(ends), step.Heading)

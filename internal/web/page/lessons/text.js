@@ -5,8 +5,9 @@ import { element } from '../base/dom.js';
 
 /** @typedef {import('../app.js').Page} Page */
 
-// Emphasis begins and ends at the edge of a word, and does not begin after an operand, so that the asterisks in "2*3*4",
-// "β*S*(1-S)" and "(1-p)*k*(n-1)" stay. Other scripts than those of formulas do not count, because some have no spaces.
+// Emphasis begins and ends at the edge of a word, and does not begin after an operand, so that the asterisks in
+// "2*3*4", "β*S*(1-S)" and "(1-p)*k*(n-1)" stay. Only the scripts of formulas count as words here, because some others
+// have no spaces.
 const wordSign = /[\w*\p{Script=Latin}\p{Script=Greek}\p{N}µ\u{1d400}-\u{1d7ff}]/u.source;
 const opening = `(?<!${wordSign}|[)\\]}|%′])`;
 const closing = `(?!${wordSign})`;
