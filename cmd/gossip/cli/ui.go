@@ -18,10 +18,10 @@ import (
 )
 
 const uiHelp = `
-Open the web UI in a browser. If a network is running, the UI shows it. Otherwise it offers lessons, experiments
-with sliders, and simulations of real systems. You can play, pause and rewind, crash a node, drop
-in a graph file, and compare two protocols side by side. The command serves the UI
-until you press Ctrl-C, and then exits with code 0.
+Open the web UI in a browser. It shows the running network, or starts one: you can send messages, see the peers,
+messages and paths of each node, and remove nodes. It also has lessons, experiments with sliders, and simulations of
+real systems. There you can play, pause and rewind, crash a node, drop in a graph file, and compare two protocols side
+by side. The command serves the UI until you press Ctrl-C, and then exits with code 0.
 
 --lesson opens the built-in lessons. --lesson FILE checks and opens your own lesson, and reads the file again
 whenever you reload the page. To get the "settings" of a step, set up a run in the web UI and copy its URL, or the

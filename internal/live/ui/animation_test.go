@@ -13,6 +13,7 @@ import (
 	"os"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
@@ -29,32 +30,89 @@ func TestRecordTheAnimation(t *testing.T) {
 	if *animationPath == "" {
 		t.Skip("only make animation runs this")
 	}
-	p := newTab(t, startBrowser(t), Options{})
-	p.do(chromedp.EmulateViewport(1280, 760))
-	var frames []image.Image
-	var delays []int // in 10 ms
-	for _, scene := range []struct {
-		query  string
-		frames int
-	}{
-		{"show=lesson&lesson=10", 45},
-		{"show=systems&preset=ethereum", 50},
-		{"membership=swim&messages=0&fault=crash 8 at 1s&seed=1&param=swim_verify=false", 90},
-	} {
-		p.open(scene.query)
-		for i := range scene.frames + 1 {
-			value[bool](p, fmt.Sprintf(seek, float64(i)/float64(scene.frames)))
-			shot, err := chromedp.Run(p.ctx, chromedp.CaptureScreenshot())
-			require.NoError(t, err)
-			frame, err := png.Decode(bytes.NewReader(shot))
-			require.NoError(t, err)
-			frames, delays = append(frames, frame), append(delays, 8)
-		}
-		delays[len(delays)-1] = 150
-	}
+
+	// With the default network and state directory, the commands in the page have no flags for them.
+	o := realProgram(t)
+	o.Network = "default"
+	t.Setenv("GOSSIP_STATE_DIR", o.StateDir.Path)
+	f := film{tab: newTab(t, startBrowser(t), o)}
+	f.do(chromedp.EmulateViewport(1280, 760))
+
+	f.recordLiveNetwork()
+	f.open("show=systems&preset=ethereum")
+	f.recordPlayback(50)
+	f.open("membership=swim&messages=0&fault=crash 8 at 1s&seed=1&param=swim_verify=false")
+	f.recordPlayback(90)
+
 	var file bytes.Buffer
-	require.NoError(t, gif.EncodeAll(&file, &gif.GIF{Image: differences(frames), Delay: delays}))
+	require.NoError(t, gif.EncodeAll(&file, &gif.GIF{Image: differences(f.frames), Delay: f.delays}))
 	require.NoError(t, os.WriteFile(*animationPath, file.Bytes(), 0o644))
+}
+
+// film collects screenshots of a tab.
+type film struct {
+	tab
+	frames []image.Image
+	delays []int // in 10 ms
+}
+
+// shoot adds a frame that stays for a time.
+func (f *film) shoot(stays time.Duration) {
+	shot, err := chromedp.Run(f.ctx, chromedp.CaptureScreenshot())
+	require.NoError(f, err)
+	frame, err := png.Decode(bytes.NewReader(shot))
+	require.NoError(f, err)
+	f.frames = append(f.frames, frame)
+	f.delays = append(f.delays, int(stays/(10*time.Millisecond)))
+}
+
+// recordPlayback shoots the run of the page from its start to its end.
+func (f *film) recordPlayback(frames int) {
+	for i := range frames + 1 {
+		value[bool](f.tab, fmt.Sprintf(seek, float64(i)/float64(frames)))
+		f.shoot(80 * time.Millisecond)
+	}
+	f.shoot(1400 * time.Millisecond)
+}
+
+// recordLiveNetwork shoots the everyday commands of the README.
+func (f *film) recordLiveNetwork() {
+	startNodes(f.tab, "--seed", "7", "--latency", "10ms")
+	f.open("show=network")
+	f.recordMessage("Hello World", "1")
+
+	f.click("#to-present")
+	f.expect("document.documentElement.matches('.resting') && gossip.sides[0].data.messages === null")
+	f.pick("#chosen-node", "10")
+	expectText(f.tab, "#held-count", "1")
+	f.shoot(1200 * time.Millisecond)
+	for path := range 3 {
+		f.hover(f.pointIn(fmt.Sprintf("#held .paths > :nth-child(%d) button", path+1), 0.5))
+		f.shoot(1200 * time.Millisecond)
+	}
+
+	f.pick("#chosen-node", "12")
+	expectText(f.tab, "#held-count", "1")
+	f.hover(f.pointIn(nodeButton("x"), 0.5))
+	f.shoot(time.Second)
+	f.click(nodeButton("x"))
+	f.shoot(time.Second)
+	f.click("#confirm")
+	f.expect("gossip.sides[0].data.ids.length === 15 && said.textContent.endsWith('removed')")
+	f.shoot(time.Second)
+
+	f.pick("#send [name=node]", "1")
+	f.recordMessage("Hello again", "2")
+}
+
+// recordMessage sends a text from node 1. total is the number of messages afterward.
+func (f *film) recordMessage(text, total string) {
+	f.fill("#send input", text)
+	f.shoot(time.Second)
+	f.click("#send button")
+	expectReplay(f.tab, text, 1)
+	expectText(f.tab, "#message-total", total)
+	f.recordPlayback(30)
 }
 
 // differences returns frames in which a pixel is transparent unless it has changed, which compresses well.

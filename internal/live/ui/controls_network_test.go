@@ -156,9 +156,9 @@ func inspectNodes(p tab) {
 func turnPages(p tab) {
 	for _, list := range []string{"#history", "#node-holds"} {
 		p.click(list + " [name=older]")
-		p.expect("%s.textContent.startsWith('11–')", element(list+" .pager small"))
+		p.expect("%s.textContent.startsWith('7–')", element(list+" .pager small"))
 		p.click(list + " [name=newer]")
-		p.expect("%s.textContent.startsWith('1–10 of')", element(list+" .pager small"))
+		p.expect("%s.textContent.startsWith('1–6 of')", element(list+" .pager small"))
 	}
 }
 

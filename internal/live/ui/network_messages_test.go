@@ -60,7 +60,7 @@ func TestThePageListsWhatTheNodesHold(t *testing.T) {
 
 	await := listenFor[messagePage](t, o)
 	newest := await("messages", func(messagePage) bool { return true })
-	assert.Equal(t, "m20 m20 m19 m18 m17 m16 m15 m14 m13 m12", textsOf(newest), "equal texts are two messages")
+	assert.Equal(t, "m20 m20 m19 m18 m17 m16", textsOf(newest), "equal texts are two messages")
 	assert.Equal(t, 21, newest.Total)
 	assert.Equal(t, "m1", textsOf(ask[messagePage](t, o, "/network/messages", pageRequest{Skip: 20})))
 	assert.Empty(t, ask[messagePage](t, o, "/network/messages", pageRequest{Skip: 1 << 40}).Messages)

@@ -35,7 +35,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 		if node.State == cluster.NodeDead {
 			r.Changes.Add(i, noNode, 0, false) // the node itself is down from time 0
 		}
-		if _, exists := rec.Position(node.ID); !exists {
+		if isRemoved(rec, node.ID) {
 			r.Removed = append(r.Removed, i)
 			continue
 		}
@@ -59,9 +59,14 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.SetMembership(protocol)
-		addMemberViews(r.Members, nodes)
+		addMemberViews(r.Members, rec, nodes)
 	}
 	return r
+}
+
+func isRemoved(rec record.Network, id int) bool {
+	_, exists := rec.Position(id)
+	return !exists
 }
 
 // addActivePartitions adds the active partitions of a running network, as in force from the start of the recording.
@@ -75,8 +80,13 @@ func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 	r.Divide(0, active)
 }
 
-// addMemberViews adds the current peers and opinions of the running nodes, at time 0.
-func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
+// addMemberViews adds the current peers and opinions of the running nodes, at time 0. It leaves out the opinions about
+// removed nodes, which a replay has only for their paths.
+func addMemberViews(m *recording.Members, rec record.Network, nodes []cluster.NodeInfo) {
+	existing := func(ids []int) []int {
+		return slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return isRemoved(rec, id) })
+	}
+
 	for i, node := range nodes {
 		if node.Members == nil {
 			continue
@@ -84,8 +94,8 @@ func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
 		if !m.AllArePeers {
 			m.Add(i, 0, recording.NewPeers, node.Peers...)
 		}
-		m.Add(i, 0, gossip.Suspect.String(), node.Members.Suspect...)
-		m.Add(i, 0, gossip.Dead.String(), node.Members.Dead...)
-		m.Add(i, 0, gossip.Left.String(), node.Members.Left...)
+		m.Add(i, 0, gossip.Suspect.String(), existing(node.Members.Suspect)...)
+		m.Add(i, 0, gossip.Dead.String(), existing(node.Members.Dead)...)
+		m.Add(i, 0, gossip.Left.String(), existing(node.Members.Left)...)
 	}
 }

@@ -133,7 +133,7 @@ export class NodeCard {
       this.#drawWhilePointed(button, ids);
       return element('li', {}, button);
     });
-    const head = element('div', {}, element('b', {}, message.text), element('small', {}, sentTime(message)));
+    const head = element('div', {}, element('small', {}, sentTime(message)), element('b', {}, message.text));
     return element('li', {}, head, element('ul', { className: 'paths' }, ...paths));
   }
 

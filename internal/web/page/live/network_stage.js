@@ -1,7 +1,7 @@
 // @ts-check
 // What the picture of a running network shows: the network as it is now, or the slow replay of a message.
 import { element, find, fromHTML } from '../base/dom.js';
-import { nodeText } from '../base/words.js';
+import { nodeText, shorten } from '../base/words.js';
 import { Members } from '../run/members.js';
 import { Places } from './network_places.js';
 
@@ -9,6 +9,7 @@ import { Places } from './network_places.js';
 /** @typedef {import('./network.js').State} State */
 
 const root = document.documentElement;
+const maxTitle = 32; // characters
 const maxWrites = 5; // entries in the list of the replays of values
 
 const markup = `
@@ -173,7 +174,7 @@ export class Stage {
     }
     this.onshow(replayed);
 
-    await page.show([Object.assign(data, replayed && { title: `Replay: ${entryOf(replayed)[0]}` })]);
+    await page.show([Object.assign(data, replayed && { title: `Replay: ${shorten(entryOf(replayed)[0], maxTitle)}` })]);
     this.#places.remember(data);
   }
 
@@ -207,8 +208,7 @@ function entryOf(recording) {
   const spreading = messages.filter((message, i) => !message.key || isNew(message) || delivered.has(i));
   const first = spreading.find(isNew) ?? spreading[0] ?? messages.at(-1);
   const more = spreading.length > 1 ? ` and ${spreading.length - 1} more` : '';
-  const [letters, limit] = [[...first.text], more || topic ? 16 : 60];
-  const text = letters.length > limit ? `${letters.slice(0, limit - 1).join('')}…` : first.text;
+  const text = shorten(first.text, more || topic ? 16 : 60);
   const origin = first.origin < 0 ? 'a removed node' : `node ${nodeText(recording, first.origin)}`;
   const how = isNew(first) ? `${first.key ? 'written at' : 'from'} ${origin}` : 'delivered late';
   return [`${text}${more}${topic ? ` (topic ${topic})` : ''}`, how];

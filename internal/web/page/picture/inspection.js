@@ -154,6 +154,7 @@ function stopsOf(view) {
     return [];
   }
 
+  const gap = Math.max(50, 4 * view.radius); // leaves room for the label and for an arrow
   const taken = Array.from(view.x, (x, i) => ({ x, y: view.y[i] }));
   stops.forEach((stop, i) => {
     if (stop.index >= 0) {
@@ -162,7 +163,8 @@ function stopsOf(view) {
     const next = stops.slice(i).find(({ index }) => index >= 0) ?? stops[i - 1];
     const previous = stops[i - 1] ?? next;
     const middle = { x: (previous.x + next.x) / 2, y: (previous.y + next.y) / 2 };
-    const { x, y } = stops.slice(0, i).find(({ id }) => id === stop.id) ?? freePlace(middle, taken, 3 * view.radius);
+    const earlierVisit = stops.slice(0, i).find(({ id }) => id === stop.id);
+    const { x, y } = earlierVisit ?? freePlace(middle, taken, gap);
     Object.assign(stop, { x, y });
     taken.push(stop);
   });
