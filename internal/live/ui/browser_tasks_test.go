@@ -123,14 +123,14 @@ func writeMarkup(p tab) {
 		"(see http://a.example).":      "(see " + fmt.Sprintf(link, "http://a.example", "http://a.example") + ").",
 		"[the *hub*](node:1..3,9)":     pointer + "the <em>hub</em></span>",
 	} {
-		assert.Equal(p, want, render(p, text))
+		assert.Equal(p, want, paragraphHTML(p, text))
 	}
 
 	for _, formula := range []string{
 		"β*S*(1-S)", "(1-p)*k*(n-1)", "n²*k*(n-1)", "µ*t*(1-p)", "𝛽*S*(1-S)", "x[i]*k*(n-1)", "|S|*k*(n-1)",
 		"5%*n*(n-1)", "(1-p)**2 or (1-q)**(n-1)", "a *b*γ",
 	} {
-		assert.Equal(p, formula, render(p, formula))
+		assert.Equal(p, formula, paragraphHTML(p, formula))
 	}
 
 	for _, url := range []string{
@@ -140,13 +140,13 @@ func writeMarkup(p tab) {
 			"“%s”.", "„%s“", "«%s»", "‘%s’", "[%s]", "%s—and", "%s– and", "%s…", "见%s。然后", "（%s）", "「%s」", "`%s`",
 		} {
 			want := fmt.Sprintf(sentence, fmt.Sprintf(link, url, url))
-			assert.Equal(p, want, render(p, fmt.Sprintf(sentence, url)))
+			assert.Equal(p, want, paragraphHTML(p, fmt.Sprintf(sentence, url)))
 		}
 	}
 }
 
-// render returns the HTML that the page makes of one paragraph of a lesson.
-func render(p tab, text string) string {
+// paragraphHTML returns the HTML that the page makes of one paragraph of a lesson.
+func paragraphHTML(p tab, text string) string {
 	p.Helper()
 	return value[string](p, fmt.Sprintf(
 		"import('./lessons/text.js').then(({ paragraphs }) => paragraphs(%q)[0].innerHTML)", text))
