@@ -131,8 +131,10 @@ func (w *Sweep) findAgainst() (Against, error) {
 // namedMetrics returns the metrics that the flags name: those of --metrics, --metric and --against, in this order.
 func (w *Sweep) namedMetrics() []measure.Metric {
 	named := slices.Clone(w.Scenario.Metrics)
-	if m, err := lookupMetric(w.Scenario.Metric); err == nil { // otherwise CheckMetrics refuses the name
-		named = appendNew(named, m)
+	if name := w.Scenario.Metric; name != "" {
+		if m, err := lookupMetric(name); err == nil { // otherwise CheckMetrics refuses the name
+			named = appendNew(named, m)
+		}
 	}
 	if m := w.Against.Metric; m.Name != "" {
 		named = appendNew(named, m)
