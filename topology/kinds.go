@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"gossip/internal/base/text"
 )
@@ -113,16 +114,24 @@ func Kinds() []Kind {
 // Lookup returns the kind with the given name, or an *UnknownKindError. A generated kind is also found in another
 // spelling, such as Power-Law or Turán, and by its other usual names, such as random-regular or ring.
 func Lookup(name string) (Kind, error) {
-	kinds := Kinds()
+	searched.once.Do(func() { searched.kinds = Kinds() })
+
 	matches := func(known string) bool { return text.SameName(name, known) }
-	for _, k := range kinds {
+	for _, k := range searched.kinds {
 		// The kind File must be spelled exactly, so that callers can tell from a name whether a file will be read.
 		hasName := k.Name == name || (k.Name != File && matches(k.Name))
 		if hasName || slices.ContainsFunc(k.aliases, matches) {
+			k.Params = slices.Clone(k.Params) // the caller may change them
 			return k, nil
 		}
 	}
-	return Kind{}, &UnknownKindError{Name: name, Nearest: nearestKind(kinds, name)}
+	return Kind{}, &UnknownKindError{Name: name, Nearest: nearestKind(searched.kinds, name)}
+}
+
+// searched has the kinds that Lookup searches. It cannot have an initializer, because the kinds call Lookup.
+var searched struct {
+	once  sync.Once
+	kinds []Kind
 }
 
 // UsualName returns the name that messages use for a kind, such as random-regular for [Random]. [Lookup] accepts it,

@@ -116,3 +116,13 @@ func TestParamParse(t *testing.T) {
 	_, err = probability.Parse("")
 	assert.EqualError(t, err, `edge probability must be a number, not ""`)
 }
+
+func TestChangingAKindDoesNotAffectLookup(t *testing.T) {
+	kind, err := Lookup(Random)
+	require.NoError(t, err)
+	kind.Params[0].Name = "changed"
+
+	kind, err = Lookup(Random)
+	require.NoError(t, err)
+	assert.Equal(t, "degree", kind.Params[0].Name)
+}

@@ -63,14 +63,16 @@ var module = sync.OnceValue(func() string {
 
 // Source identifies the source code of the running program. It leaves out the platform, which does not affect the
 // results of a simulation.
-func Source() string {
+func Source() string { return source() }
+
+var source = sync.OnceValue(func() string {
 	b := Current()
 	words := fmt.Sprintf("%s %s %.12s", b.Version, b.Module, b.Commit)
 	if b.Modified {
 		words += " modified"
 	}
 	return strings.Join(strings.Fields(words), " ") // an empty module or commit has left a surplus space
-}
+})
 
 // String returns what --version prints after the name of the program.
 func (b Build) String() string {

@@ -14,9 +14,9 @@ import (
 
 // LookupProtocol returns the row of a protocol. An empty name means DefaultProtocol.
 func LookupProtocol(name string) (gossip.ProtocolInfo, error) {
-	for _, info := range Protocols() {
-		if info.Name == cmp.Or(name, DefaultProtocol) {
-			return info, nil
+	for i := range protocols {
+		if protocols[i].Name == cmp.Or(name, DefaultProtocol) {
+			return protocols[i], nil
 		}
 	}
 	return gossip.ProtocolInfo{}, &param.Error{
@@ -56,20 +56,24 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 	return info, problem.AsUsage(err)
 }
 
-func protocolNames() (names []string) {
-	for _, info := range Protocols() {
-		names = append(names, info.Name)
+func protocolNames() []string {
+	names := make([]string, len(protocols))
+	for i := range protocols {
+		names[i] = protocols[i].Name
 	}
 	return names
 }
 
 // LookupMembership returns the row of a membership. An empty name means Static.
 func LookupMembership(name string) (gossip.MembershipInfo, error) {
+	for i := range memberships {
+		if text.SameName(memberships[i].Name, cmp.Or(name, Static)) {
+			return memberships[i], nil
+		}
+	}
+
 	var names []string
 	for _, info := range Memberships() {
-		if text.SameName(info.Name, cmp.Or(name, Static)) {
-			return info, nil
-		}
 		names = append(names, info.Name)
 	}
 	return gossip.MembershipInfo{}, &param.Error{

@@ -54,8 +54,9 @@ func ExpandTextbookNames(list string, isGiven func(param string) bool) (e Expans
 // SpellProtocol returns the spelling of a protocol's name that LookupProtocol accepts. An unknown name is returned
 // unchanged.
 func SpellProtocol(name string) string {
-	name = text.Respell(name, protocolNames())
-	if slices.Contains(protocolNames(), name) {
+	names := protocolNames()
+	name = text.Respell(name, names)
+	if slices.Contains(names, name) {
 		return name
 	}
 

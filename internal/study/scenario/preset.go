@@ -84,7 +84,7 @@ func LookupPreset(name string) (Preset, error) {
 		name = "loki" // the two products share their code for memberlist, and its defaults
 	}
 
-	all := Presets()
+	all := parsedPresets()
 	if i := slices.IndexFunc(all, func(p Preset) bool { return text.SameName(p.Name, name) }); i >= 0 {
 		return all[i], nil
 	}
@@ -105,7 +105,14 @@ func presetNames() (names []string) {
 }
 
 // Flag returns the value that the preset gives to a flag, or "".
-func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
+func (p Preset) Flag(name string) string {
+	for _, f := range p.Flags {
+		if f.Name == name {
+			return f.Value
+		}
+	}
+	return ""
+}
 
 // HasParam reports whether the preset sets a parameter.
 func (p Preset) HasParam(name string) bool { return flags.Params(p.Params).Has(name) }
