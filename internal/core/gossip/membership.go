@@ -197,6 +197,12 @@ func (m MembershipInfo) FullName(short string) string { return m.prefix() + shor
 // prefix returns what a full name has in front of the short name.
 func (m MembershipInfo) prefix() string { return m.Name + "_" }
 
+// HasParam reports whether one of the parameters has the given full name.
+func (m MembershipInfo) HasParam(fullName string) bool {
+	short, hasPrefix := strings.CutPrefix(fullName, m.prefix())
+	return hasPrefix && param.Has(m.Params, short)
+}
+
 // FullParams returns the parameters with their full names.
 func (m MembershipInfo) FullParams() []param.Param {
 	params := slices.Clone(m.Params)

@@ -2,8 +2,8 @@ package gossip
 
 import (
 	"cmp"
-	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"gossip/internal/core/param"
@@ -19,9 +19,9 @@ type Selection struct {
 	// MembershipInfo.FullName. Unknown names are ignored.
 	Params map[string]string
 
-	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
-	// refusing them, so nodes with different protocols can be peers.
-	OtherKinds []*PacketKind
+	// OtherKinds, unless nil, returns the packet kinds of other protocols and memberships. A node ignores them instead
+	// of refusing them, so nodes with different protocols can be peers.
+	OtherKinds func() []*PacketKind
 }
 
 // Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
@@ -38,7 +38,7 @@ type Protocol struct {
 	membershipValues param.Values
 	membershipSetup  MembershipSetup
 
-	kinds []*PacketKind // see Kinds
+	kinds func() []*PacketKind // lists the Kinds at its first call, because most protocols are only validated
 }
 
 // NewProtocol parses the parameters of a selection. Parameters that are not given have their defaults.
@@ -52,7 +52,8 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	}
 
 	owner := param.Owner{Kind: "protocol", Name: p.info.Name}
-	if p.values, err = param.Parse(owner, p.info.AllParams(), p.withFollowed(s.Params)); err != nil {
+	declared := p.info.AllParams()
+	if p.values, err = param.Parse(owner, declared, p.withFollowed(declared, s.Params)); err != nil {
 		return nil, err
 	}
 	if p.setup, err = p.info.Prepare(p.values); err != nil {
@@ -72,26 +73,39 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 		p.linger = p.values.Duration(lingerParam().Name)
 	}
 
-	// Of several kinds with the same verb, the first one counts.
-	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
-		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
-			p.kinds = append(p.kinds, kind)
-		}
-	}
+	otherKinds := s.OtherKinds
+	p.kinds = sync.OnceValue(func() []*PacketKind { return p.listKinds(otherKinds) })
 	return p, nil
 }
 
-// withFollowed returns the given parameters, plus defaults from the membership. A parameter of the protocol can follow
-// a parameter of the membership (see param.Param.Follows), and then has the same value unless the user gave another.
-func (p *Protocol) withFollowed(given map[string]string) map[string]string {
-	all := make(map[string]string)
-	ofMembership := param.ByName(p.membershipValues.Settings())
-	for _, declared := range p.info.Params {
-		if value, follows := ofMembership[declared.Follows]; follows {
-			all[declared.Name] = value
+// listKinds returns the result of Kinds. others is Selection.OtherKinds.
+func (p *Protocol) listKinds(others func() []*PacketKind) (kinds []*PacketKind) {
+	all := slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets)
+	if others != nil {
+		all = append(all, others()...)
+	}
+
+	// Of several kinds with the same verb, the first one counts.
+	for _, kind := range all {
+		if !slices.ContainsFunc(kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
+			kinds = append(kinds, kind)
 		}
 	}
-	maps.Copy(all, given)
+	return kinds
+}
+
+// withFollowed returns the given values of the protocol's declared parameters, plus defaults from the membership. A
+// parameter of the protocol can follow a parameter of the membership (see param.Param.Follows), and then has the same
+// value unless the user gave another.
+func (p *Protocol) withFollowed(declared []param.Param, given map[string]string) map[string]string {
+	all := make(map[string]string)
+	for _, d := range declared {
+		if value, isGiven := given[d.Name]; isGiven {
+			all[d.Name] = value
+		} else if followed := p.membershipValues.Text(d.Follows); followed != "" {
+			all[d.Name] = followed
+		}
+	}
 	return all
 }
 
@@ -114,6 +128,11 @@ func (p *Protocol) Settings() []param.Setting {
 	return append(p.values.Settings(), p.membershipValues.Settings()...)
 }
 
+// Setting returns the value of one of the Settings, or "" if there is none with this name.
+func (p *Protocol) Setting(name string) string {
+	return cmp.Or(p.values.Text(name), p.membershipValues.Text(name))
+}
+
 // Adaptations returns the parameters whose value was changed from the given value or from the default.
 func (p *Protocol) Adaptations() []param.Adaptation {
 	return slices.Concat(p.values.Adaptations(), p.membershipValues.Adaptations())
@@ -124,7 +143,7 @@ func (p *Protocol) Metrics() []Metric { return slices.Concat(p.info.Metrics, p.m
 
 // Kinds returns the packet kinds that a node accepts, one for each verb. Those of its own protocol and membership
 // take precedence over Selection.OtherKinds. The caller must not change the list.
-func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
+func (p *Protocol) Kinds() []*PacketKind { return p.kinds() }
 
 // Interval returns the time between two cycles of a node, and whether the protocol has cycles.
 func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }

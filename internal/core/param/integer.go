@@ -2,6 +2,7 @@ package param
 
 import (
 	"math/big"
+	"strconv"
 	"strings"
 )
 
@@ -16,6 +17,10 @@ func NormalizeInteger(text string) (string, bool) {
 	hasOtherCharacters := strings.Trim(text, "0123456789.eE+-") != ""
 	if len(text) > maxLength || hasOtherCharacters {
 		return "", false
+	}
+
+	if plain, err := strconv.ParseInt(text, 10, 64); err == nil {
+		return strconv.FormatInt(plain, 10), true
 	}
 
 	number, ok := new(big.Rat).SetString(text)

@@ -176,7 +176,12 @@ func (p Param) CappedBy(other string) Param {
 
 // Index returns the position of the parameter with the given name, or -1.
 func Index(params []Param, name string) int {
-	return slices.IndexFunc(params, func(p Param) bool { return p.Name == name })
+	for i := range params { // slices.IndexFunc would copy each Param, which is large
+		if params[i].Name == name {
+			return i
+		}
+	}
+	return -1
 }
 
 // Has reports whether one of the parameters has the given name.
@@ -185,7 +190,12 @@ func Has(params []Param, name string) bool { return Index(params, name) >= 0 }
 // IndexAsTyped is like Index, but does not tell hyphens from underscores, because the flag --param does not.
 func IndexAsTyped(params []Param, name string) int {
 	typed := func(name string) string { return strings.ReplaceAll(name, "-", "_") }
-	return slices.IndexFunc(params, func(p Param) bool { return typed(p.Name) == typed(name) })
+	for i := range params {
+		if len(params[i].Name) == len(name) && typed(params[i].Name) == typed(name) {
+			return i
+		}
+	}
+	return -1
 }
 
 // Bounds says in words which values the parameter can have.

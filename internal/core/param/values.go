@@ -128,8 +128,12 @@ func (v *Values) defaultOf(p Param) string {
 
 // applies reports whether the condition in p.Needs holds, or p has no such condition.
 func (v Values) applies(p Param) bool {
+	if p.Needs.Name == "" {
+		return true
+	}
+
 	i := Index(v.params, p.Needs.Name)
-	if i < 0 { // p.Needs is zero, or names no declared parameter
+	if i < 0 { // p.Needs names no declared parameter
 		return true
 	}
 	return v.params[i].Format(v.numbers[i]) == p.Needs.Value
@@ -149,7 +153,10 @@ func (v *Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
 	}
 
 	for _, bound := range bounds {
-		k := Index(v.params[:i], bound.name) // -1 if p has no such bound
+		if bound.name == "" {
+			continue
+		}
+		k := Index(v.params[:i], bound.name)
 		if k < 0 || cmp.Compare(v.numbers[i], v.numbers[k]) != bound.wrongSign {
 			continue
 		}
@@ -221,6 +228,15 @@ func (v Values) Bool(name string) bool { return v.numbers[v.index(name, Boolean)
 func (v Values) Choice(name string) string {
 	i := v.index(name, Choice)
 	return v.params[i].Choices[v.numbers[i]]
+}
+
+// Text returns the value that a parameter has among the Settings, or "" if it is not among them.
+func (v Values) Text(name string) string {
+	i := Index(v.params, v.prefix+name)
+	if i < 0 || !v.applies(v.params[i]) {
+		return ""
+	}
+	return v.params[i].Format(v.numbers[i])
 }
 
 // Settings returns the parameters that apply, in the order of their declaration. Equal values have equal texts.

@@ -3,7 +3,6 @@ package catalog
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -22,7 +21,7 @@ func NewProtocol(name string, params map[string]string) (*gossip.Protocol, error
 // NewProtocolOver is NewProtocol with a membership. The given parameters are those of both the protocol and the
 // membership; see FullParamName.
 func NewProtocolOver(membership, protocol string, given map[string]string) (_ *gossip.Protocol, err error) {
-	s := gossip.Selection{Params: make(map[string]string), OtherKinds: PacketKinds()}
+	s := gossip.Selection{Params: make(map[string]string, len(given)), OtherKinds: PacketKinds}
 	if s.Membership, err = LookupMembership(membership); err != nil {
 		return nil, err
 	}
@@ -37,20 +36,11 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 		}
 	}
 
-	setup, err := s.Membership.Setup(s.Params)
-	if err != nil {
-		return nil, err
-	}
-	if protocol == "" && !setup.StandingLinks {
-		protocol = DefaultPeriodicProtocol
-	}
-	if s.Protocol, err = LookupProtocol(protocol); err != nil {
-		return nil, err
+	if s.Protocol, err = selectProtocol(s, protocol); err != nil {
+		_, membershipErr := s.Membership.Setup(s.Params) // a wrong value for the membership is reported first
+		return nil, cmp.Or(membershipErr, err)
 	}
 
-	if err := cmp.Or(checkSharedNames(s), checkSharedKinds(s), checkParamNames(s)); err != nil {
-		return nil, err
-	}
 	p, err := gossip.NewProtocol(s)
 	if err != nil {
 		return nil, err
@@ -59,6 +49,21 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 		return nil, err
 	}
 	return p, nil
+}
+
+// selectProtocol returns the row of the named protocol, if it suits the membership and the names of the parameters in
+// s. If the name is empty, the membership decides.
+func selectProtocol(s gossip.Selection, name string) (_ gossip.ProtocolInfo, err error) {
+	if name == "" {
+		if setup, _ := s.Membership.Setup(s.Params); !setup.StandingLinks { // the caller reports an error
+			name = DefaultPeriodicProtocol
+		}
+	}
+
+	if s.Protocol, err = LookupProtocol(name); err != nil {
+		return s.Protocol, err
+	}
+	return s.Protocol, cmp.Or(checkSharedNames(s), checkSharedKinds(s), checkParamNames(s))
 }
 
 // FullParamName returns the full name of a parameter that a user has named. If the protocol has a parameter with that
@@ -73,6 +78,9 @@ func FullParamName(membership gossip.MembershipInfo, protocol, paramName string)
 		return declared.Name
 	}
 
+	if membership.HasParam(paramName) {
+		return paramName
+	}
 	for _, p := range membership.Params {
 		full := membership.FullName(p.Name)
 		if isTypedAs(p.Name, paramName) || isTypedAs(full, paramName) {
@@ -100,7 +108,7 @@ func adviceForOtherMemberships(name string) string {
 		advice := m.OtherNames.Advice[strings.ToLower(name)]
 
 		switch {
-		case param.Has(m.FullParams(), name):
+		case m.HasParam(name):
 			lines = append(lines, fmt.Sprintf("%s needs %s", name, requirement))
 		case isOtherName:
 			lines = append(lines, fmt.Sprintf("%s is %s here; it needs %s", name, m.FullName(short), requirement))
@@ -115,9 +123,9 @@ func adviceForOtherMemberships(name string) string {
 // name begins with the name of the membership. The protocol still runs over all other memberships.
 func checkSharedNames(s gossip.Selection) error {
 	var shared []string
-	for _, p := range s.Membership.Params {
-		if name := s.Membership.FullName(p.Name); s.Protocol.HasParam(name) {
-			shared = append(shared, name)
+	for _, p := range s.Protocol.Params {
+		if s.Membership.HasParam(p.Name) {
+			shared = append(shared, p.Name)
 		}
 	}
 	for _, m := range s.Membership.Metrics {
@@ -160,35 +168,40 @@ func checkSharedKinds(s gossip.Selection) error {
 
 // checkParamNames refuses a parameter that neither the protocol nor the membership has.
 func checkParamNames(s gossip.Selection) error {
+	var unknown []string
+	for name := range s.Params {
+		if !s.Membership.HasParam(name) && !s.Protocol.HasParam(name) {
+			unknown = append(unknown, name)
+		}
+	}
+	if unknown == nil {
+		return nil
+	}
+
+	name := slices.Min(unknown) // the error must not depend on the order of the map
+	if err := checkNotOfObserver(name); err != nil {
+		return err
+	}
+
 	subject := s.Protocol.Name
 	if s.Membership.Name != Static {
 		subject += " over " + s.Membership.Name
+	}
+	return &param.Error{
+		Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
+		Advice: adviceForUnknownParam(s, name),
+	}
+}
+
+// adviceForUnknownParam returns the advice for a name that is not among the declared parameters.
+func adviceForUnknownParam(s gossip.Selection, name string) string {
+	if advice := adviceForOtherMemberships(name); advice != "" {
+		return advice
 	}
 
 	var declared []string
 	for _, p := range slices.Concat(s.Protocol.AllParams(), s.Membership.FullParams()) {
 		declared = append(declared, p.Name)
-	}
-
-	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
-		if slices.Contains(declared, name) {
-			continue
-		}
-		if err := checkNotOfObserver(name); err != nil {
-			return err
-		}
-		return &param.Error{
-			Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
-			Advice: adviceForUnknownParam(s, name, declared),
-		}
-	}
-	return nil
-}
-
-// adviceForUnknownParam returns the advice for a name that is not among the declared parameters.
-func adviceForUnknownParam(s gossip.Selection, name string, declared []string) string {
-	if advice := adviceForOtherMemberships(name); advice != "" {
-		return advice
 	}
 
 	advice := "its parameters are " + strings.Join(declared, ", ")

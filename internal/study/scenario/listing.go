@@ -87,7 +87,7 @@ func (s *Scenario) topologySettings(values Combination, spec topology.Spec) []Se
 func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protocol) []Setting {
 	all := []Setting{s.setting("protocol", values["protocol"])}
 	declared := protocol.Params() // the parameters of the protocol, followed by those of the membership
-	firstOfMembership := len(protocol.Info().AllParams())
+	firstOfMembership := len(declared) - len(protocol.Membership().Params)
 
 	for _, used := range protocol.Settings() {
 		key := s.protocolParamKey(used.Name)

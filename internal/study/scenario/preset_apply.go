@@ -8,13 +8,14 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 )
 
 // PresetUse applies a preset to the flags of one command. The user's settings take precedence: a setting of the preset
-// that would contradict them is left out or adapted. Call SetFlags, then SetTopology, and then AddParams for each
+// that would contradict them is left out or adapted. Call SetFlags, then SetTopology, and then NewProtocol for each
 // protocol.
 type PresetUse struct {
 	Preset
@@ -129,6 +130,17 @@ func cannotRun(membership, protocol string) bool {
 	return membershipErr == nil && protocolErr == nil && combinationErr != nil
 }
 
+// NewProtocol returns a protocol over its membership, with the parameters that AddParams returns.
+func (u *PresetUse) NewProtocol(membership, protocol string, given map[string]string) (*gossip.Protocol, error) {
+	// Usually all parameters of the preset fit, and there is no need to search for those that do.
+	candidates := u.candidateParams(membership, protocol, given)
+	p, err := catalog.NewProtocolOver(membership, protocol, withParams(given, candidates...))
+	if len(candidates) == 0 || (err == nil && len(p.ParamNotes()) == 0) {
+		return p, err
+	}
+	return catalog.NewProtocolOver(membership, protocol, u.AddParams(membership, protocol, given))
+}
+
 // AddParams returns the parameters for a protocol and its membership: the user's parameters in given, plus those of the
 // preset (see candidateParams). It leaves out a parameter of the preset that gossip or the real system would refuse in
 // combination with the user's.
@@ -205,7 +217,7 @@ func (u *PresetUse) candidateParams(membership, protocol string, given map[strin
 	}
 
 	applies := func(name string) bool {
-		if param.Has(ofPreset.FullParams(), name) {
+		if ofPreset.HasParam(name) {
 			return chosen.Name == ofPreset.Name
 		}
 		return u.SetsParamOf(protocol, name)

@@ -26,8 +26,7 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 		}
 	}
 
-	params = s.Preset.AddParams(membership, info.Name, params)
-	protocol, err := catalog.NewProtocolOver(membership, info.Name, params)
+	protocol, err := s.Preset.NewProtocol(membership, info.Name, params)
 	if err != nil {
 		return s.ErrorAsTyped(err)
 	}
@@ -131,12 +130,15 @@ func (s *Scenario) completeProtocol() {
 	firstProtocol, _, _ := strings.Cut(s.protocol, ",")
 	for _, m := range s.memberships() {
 		s.CompleteParamNames(m, firstProtocol)
+		if s.IsGiven("protocol") {
+			continue
+		}
 
 		// The empty protocol name selects the catalog's default, which is another protocol if the membership has no
 		// standing links. A parameter can decide whether it has them, so try each value that is given.
 		for _, params := range s.paramVariants() {
 			p, err := catalog.NewProtocolOver(m.Name, "", params)
-			if err == nil && !p.StandingLinks() && !s.IsGiven("protocol") {
+			if err == nil && !p.StandingLinks() {
 				s.protocol = p.Info().Name
 			}
 		}
@@ -245,7 +247,7 @@ func (s *Scenario) protocolParamAxis(given param.Setting) (Axis, error) {
 	owner := "protocol " + info.Name
 	for _, m := range memberships {
 		declared = append(declared, m.FullParams()...)
-		if param.Has(m.FullParams(), given.Name) {
+		if m.HasParam(given.Name) {
 			owner = "membership " + m.Name
 		}
 	}
