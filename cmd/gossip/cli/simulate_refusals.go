@@ -34,7 +34,7 @@ func explainRefusals(cmd *cobra.Command, command settings.Command) {
 func simulateRow(name string) (_ settings.Row, exists bool) {
 	rows := ownRowsOfSimulate()
 	for _, f := range scenario.Simulation().All {
-		rows = append(rows, f.Row)
+		rows = append(rows, *f.Row)
 	}
 
 	for _, row := range rows {

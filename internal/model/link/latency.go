@@ -95,8 +95,11 @@ const MaxLatency = time.Hour
 // standard deviation), or a constant plus one of these, such as 40ms+exp:2ms.
 func ParseLatency(text string) (Latency, error) {
 	first, rest, isSum := strings.Cut(text, "+")
+	if !isSum {
+		return parseDistribution(text)
+	}
 	base, err := parseTime(first)
-	if !isSum || err != nil { // without a duration before it, the plus may be a sign, as in +5ms
+	if err != nil { // without a duration before it, the plus may be a sign, as in +5ms
 		return parseDistribution(text)
 	}
 
@@ -192,11 +195,11 @@ func (l Latency) Longest() time.Duration {
 
 // IsShorterThan reports whether the latency has a lower mean than another latency, or a lower Longest.
 func (l Latency) IsShorterThan(other Latency) bool {
-	return l.mean() < other.mean() || l.Longest() < other.Longest()
+	return l.Mean() < other.Mean() || l.Longest() < other.Longest()
 }
 
-// mean returns the mean latency. It ignores that the negative draws of a normal distribution become 0.
-func (l Latency) mean() time.Duration {
+// Mean returns the mean latency. It ignores that the negative draws of a normal distribution become 0.
+func (l Latency) Mean() time.Duration {
 	if l.kind == uniform {
 		return l.base + (l.a+l.b)/2
 	}

@@ -39,7 +39,7 @@ func (c matrixCase) table(t *testing.T) (table *link.Table, spec topology.Spec, 
 	require.NoError(t, os.WriteFile(path, []byte(c.matrix), 0o600))
 	var in Inputs
 	fs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	settings.Bind(fs, settings.Simulate, in.Rows()...)
+	settings.Bind(fs, settings.Simulate, in.Rows())
 	if err := fs.Parse(strings.Fields(strings.ReplaceAll(c.flags, "FILE", path))); err != nil {
 		return nil, spec, "", err
 	}

@@ -16,6 +16,10 @@ import (
 //
 // Commas that look like thousands separators also get a warning. A warning is a predicate, whose subject is the list.
 func (d Domain) Clarify(list string) (meant, warning string) {
+	if !LooksLikeList(list) && d.hasOwnCommas == nil { // a single value has only one reading
+		return list, ""
+	}
+
 	literal, err := d.Parse(list)
 	if err != nil {
 		return list, ""

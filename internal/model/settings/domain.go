@@ -159,7 +159,12 @@ func LooksLikeList(text string) bool {
 }
 
 // SplitList splits a list at its commas, except at the comma within a normal distribution such as normal:10ms,2ms.
-func SplitList(text string) []string { return listItem().FindAllString(text, -1) }
+func SplitList(text string) []string {
+	if !strings.Contains(text, "normal:") {
+		return strings.Split(text, ",")
+	}
+	return listItem().FindAllString(text, -1)
+}
 
 var listItem = lazyre.New(`[^,]*normal:[^,]*,[^,]*|[^,]*`)
 

@@ -12,7 +12,8 @@ import (
 // A Flag is a setting of one command: the row with the overrides for that command, and the values of the setting.
 // Unless the row has a Var, the Flag is also the pflag.Value of the command-line flag.
 type Flag struct {
-	Row
+	*Row // other commands share the row, so it must not be changed
+
 	Text   string  // the argument as it was typed; the arguments of a repeated list flag are joined by commas
 	Values []Value // the given values, or else the default
 

@@ -36,11 +36,22 @@ type Given struct {
 //
 // A command of AllDrivers also gets hidden flags for the rows that only other commands of AllDrivers support. If the
 // user gives such a flag, CheckCommand can then say which commands support it.
-func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
+func Bind(fs *pflag.FlagSet, c Command, more ...[]Row) *Given {
+	g := BindWithoutHelp(fs, c, more...)
+	for _, f := range g.All {
+		g.configureHelp(f)
+	}
+	return g
+}
+
+// BindWithoutHelp is Bind for a FlagSet that only parses arguments. It needs less than half of the memory.
+func BindWithoutHelp(fs *pflag.FlagSet, c Command, more ...[]Row) *Given {
 	g := &Given{Command: c, FlagSet: fs, typedNames: make(map[string]string)}
 	g.rows = slices.Clip(table()) // with Clip, append cannot write into the table, which all commands share
-	for i := range more {
-		g.rows = append(g.rows, &more[i])
+	for _, rows := range more {
+		for i := range rows {
+			g.rows = append(g.rows, &rows[i])
+		}
 	}
 
 	for _, section := range Sections() {
@@ -68,8 +79,6 @@ func (g *Given) declare(row *Row) *Flag {
 	if f.isSwitch() {
 		f.declared.NoOptDefVal = "true" // --signed means --signed=true
 	}
-
-	g.configureHelp(f)
 	return f
 }
 
@@ -77,7 +86,8 @@ func (g *Given) declare(row *Row) *Flag {
 func (g *Given) newFlag(row *Row) *Flag {
 	f := &Flag{Row: row.in(g.Command), command: g.Command}
 	if f.Name == paramFlag {
-		f.Var = &g.Params // all commands share the table, so the row cannot point to this variable
+		f.Row = new(*f.Row) // all commands share the table, so its row cannot point to a variable
+		f.Var = &g.Params
 	}
 	if f.Default != "" {
 		f.Values, _ = f.parse(f.Default) // a test checks that all defaults are valid

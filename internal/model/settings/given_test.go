@@ -10,7 +10,7 @@ import (
 
 func TestTextRefusesAnUnknownName(t *testing.T) {
 	flagSet := pflag.NewFlagSet("bench", pflag.ContinueOnError)
-	given := Bind(flagSet, Bench, Row{Name: "extra", Section: ProtocolSection, For: Simulate})
+	given := Bind(flagSet, Bench, []Row{{Name: "extra", Section: ProtocolSection, For: Simulate}})
 	require.NoError(t, flagSet.Parse([]string{"--size", "100"}))
 
 	assert.Equal(t, "100", given.Text("size"))

@@ -124,13 +124,14 @@ type Override struct {
 	Needs         []*Need
 }
 
-// in returns the row with the overrides for a command.
-func (r Row) in(c Command) Row {
+// in returns the row with the overrides for a command. It copies the row only if there are any.
+func (r *Row) in(c Command) *Row {
 	for _, o := range r.In {
 		if !o.For.Has(c) {
 			continue
 		}
 
+		r = new(*r)
 		r.Help = cmp.Or(o.Help, r.Help)
 		r.Default = cmp.Or(o.Default, r.Default)
 		if o.Domain != nil {

@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/spf13/pflag"
 
@@ -53,11 +52,15 @@ type Scenario struct {
 }
 
 // New declares the settings of a command as flags.
-func New(fs *pflag.FlagSet, c settings.Command) *Scenario {
+func New(fs *pflag.FlagSet, c settings.Command) *Scenario { return newBound(settings.Bind, fs, c) }
+
+// binder is settings.Bind or settings.BindWithoutHelp.
+type binder func(*pflag.FlagSet, settings.Command, ...[]settings.Row) *settings.Given
+
+func newBound(bind binder, fs *pflag.FlagSet, c settings.Command) *Scenario {
 	s := &Scenario{writtenPaths: make(map[string]string), graphs: new(Graphs)}
 	fs.SortFlags = false // the order of the flags on the command line is the order of the axes
-	rows := slices.Concat(topologyRows(), s.graphFileRows(), s.network.Rows(), s.runRows(), s.outputRows())
-	s.Given = settings.Bind(fs, c, rows...)
+	s.Given = bind(fs, c, topologyRows(), s.graphFileRows(), s.network.Rows(), s.runRows(), s.outputRows())
 	return s
 }
 

@@ -45,8 +45,9 @@ func Parse(words ...string) (*Sweep, error) {
 }
 
 // ParseFor makes the same sweep as the command simulate or run. graphs is a cache that several sweeps share, or nil.
+// The flags of its scenario lack what only the help needs; see settings.BindWithoutHelp.
 func ParseFor(c settings.Command, graphs *Graphs, words ...string) (*Sweep, error) {
-	s := New(pflag.NewFlagSet(c.String(), pflag.ContinueOnError), c)
+	s := newBound(settings.BindWithoutHelp, pflag.NewFlagSet(c.String(), pflag.ContinueOnError), c)
 	s.graphs = cmp.Or(graphs, s.graphs)
 	return s.parse(words)
 }
