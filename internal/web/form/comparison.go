@@ -37,6 +37,8 @@ func (d describer) comparisonMenu() Control {
 	options := []Option{
 		{Value: "", Label: "Nothing", Doc: "A second run can play beside the first, on the same clock."},
 	}
+	isFirstAffordable := isAffordable(leftOnly(d.settings))
+
 	// offer adds an option for a second run that differs from the first run in one setting.
 	offer := func(name, value, label, doc string) {
 		key := RightPrefix + name
@@ -48,7 +50,7 @@ func (d describer) comparisonMenu() Control {
 		isChosen := current.Has(key) && current.Get(key) == value && areEqual(changed, d.settings)
 		if isChosen {
 			options = append(options, Option{Value: currentQuery, Label: label, Doc: doc})
-		} else if isAffordable(changed) {
+		} else if isFirstAffordable && isAffordable(Sides(changed)[1]) {
 			options = append(options, Option{Value: query, Label: label, Doc: doc})
 		}
 	}

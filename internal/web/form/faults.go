@@ -1,9 +1,9 @@
 package form
 
 import (
-	"regexp"
 	"strings"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/model/fault"
 )
 
@@ -40,6 +40,9 @@ func (d describer) faultKinds() []FaultKind {
 	return kinds
 }
 
+// optionalPart matches a part of a synopsis such as " [to TIME]" or " [| GROUP]...".
+var optionalPart = lazyre.New(` \[[^]]*\](\.\.\.)?`)
+
 // newFaultKind derives the templates of a kind from its synopsis, such as "slow NODES by FACTOR from TIME [to TIME]".
 func newFaultKind(kind fault.Kind) FaultKind {
 	// The user chooses only the nodes and the times of a fault. Its factor and its delay are fixed.
@@ -59,9 +62,8 @@ func newFaultKind(kind fault.Kind) FaultKind {
 	}
 
 	// The template has the start of the fault, but none of the other optional parts.
-	optionalPart := regexp.MustCompile(` \[[^]]*\](\.\.\.)?`) // such as " [to TIME]" or " [| GROUP]..."
 	required := strings.Replace(kind.Synopsis, "[from TIME]", "from TIME", 1)
-	required = optionalPart.ReplaceAllString(required, "")
+	required = optionalPart().ReplaceAllString(required, "")
 	offered.Text = strings.NewReplacer(
 		"-> NODES", "-> all",
 		"NODES", "{nodes}",

@@ -65,8 +65,9 @@ func (d describer) paramControl(p param.Param, value string) Control {
 		c.Kind = Menu
 	}
 
+	byDefault := defaultOf(d.settings, p.Name)
 	for _, v := range paramValues(p, number) {
-		if v == number || d.accepts(p, v) {
+		if v == number || d.accepts(p, v, byDefault) {
 			c.Options = append(c.Options, Option{Value: p.Format(v), Label: paramLabel(p, v), Doc: choiceDoc(p, v)})
 		}
 	}
@@ -115,21 +116,20 @@ func choiceDoc(p param.Param, v int64) string {
 
 // accepts reports whether the value v of a parameter can be offered. The value must be valid together with the other
 // parameters in the settings, and must take effect. It also must not change how the simulator pairs the nodes; see
-// gossip.Pairing.
-func (d describer) accepts(p param.Param, v int64) bool {
-	changed := withParam(d.settings, p.Name, p.Format(v))
+// gossip.Pairing. byDefault is the result of defaultOf.
+func (d describer) accepts(p param.Param, v int64, byDefault string) bool {
+	given := paramsWith(d.settings, p.Name, p.Format(v), byDefault)
 	if catalog.IsObserverParam(p.Name) {
-		_, err := observerValues(givenParams(changed))
+		_, err := observerValues(given)
 		return err == nil
 	}
 
-	protocol, err := protocolFor(changed, givenParams(changed))
+	protocol, err := protocolFor(d.settings, given)
 	if err != nil || protocol.Pairing() != d.setup.Protocol.Pairing() {
 		return false
 	}
 
-	effective := param.ByName(protocol.Settings())
-	kept, _ := p.Parse(effective[p.Name])
+	kept, _ := p.Parse(protocol.Setting(p.Name))
 	isForcedToZero := d.setup.Rounds.Synchronous && p.InRounds == param.AlwaysZero
 	return kept == v && !isForcedToZero
 }
@@ -141,7 +141,7 @@ func protocolFor(settings url.Values, given map[string]string) (*gossip.Protocol
 	maps.DeleteFunc(given, func(name, _ string) bool { return catalog.IsObserverParam(name) })
 
 	use := scenario.PresetUse{Preset: presetOf(settings)}
-	return catalog.NewProtocolOver(membership, protocol, use.AddParams(membership, protocol, given))
+	return use.NewProtocol(membership, protocol, given)
 }
 
 // givenParams returns the parameters of the first run by their full names.
@@ -165,42 +165,51 @@ func withParams(settings url.Values, given map[string]string) url.Values {
 	return with(settings, "param", texts...)
 }
 
-// withParam sets a parameter of the first run. If the value is the default, the parameter is left out of the settings.
-// Other parameters may need this one to have a certain value; withParam removes those whose need is no longer met.
+// withParam sets a parameter of the first run; see paramsWith.
 func withParam(settings url.Values, name, value string) url.Values {
-	given := givenParams(settings)
-	for _, p := range declaredParams(settings) {
-		if p.Needs.Name == name && p.Needs.Value != value {
-			delete(given, p.Name)
-		}
-	}
+	return withParams(settings, paramsWith(settings, name, value, defaultOf(settings, name)))
+}
 
-	delete(given, name)
-	if byDefault, isValid := defaultOf(settings, given, name); !isValid || byDefault != value {
+// paramsWith returns the givenParams after a parameter is set. It leaves the parameter out if the value is byDefault.
+// Other parameters may need this one to have a certain value; paramsWith removes those whose need is no longer met.
+func paramsWith(settings url.Values, name, value, byDefault string) map[string]string {
+	given := givenParams(settings)
+	maps.DeleteFunc(given, func(other, _ string) bool {
+		need := needOf(settings, other)
+		return other == name || (need.Name == name && need.Value != value)
+	})
+
+	if value != byDefault {
 		given[name] = value
 	}
-	return withParams(settings, given)
+	return given
 }
 
-// defaultOf returns the value of a parameter that is not among the given ones. isValid is false if these are invalid.
-func defaultOf(settings url.Values, given map[string]string, name string) (value string, isValid bool) {
+// defaultOf returns the value that a parameter has if neither it nor the parameters that need it are given. It returns
+// "" if the remaining parameters are invalid.
+func defaultOf(settings url.Values, name string) string {
+	others := givenParams(settings)
+	maps.DeleteFunc(others, func(other, _ string) bool { return other == name || needOf(settings, other).Name == name })
+
 	if catalog.IsObserverParam(name) {
-		values, err := observerValues(given)
-		return values[name], err == nil
+		values, _ := observerValues(others)
+		return values[name]
 	}
 
-	protocol, err := protocolFor(settings, given)
+	protocol, err := protocolFor(settings, others)
 	if err != nil {
-		return "", false
+		return ""
 	}
-	return param.ByName(protocol.Settings())[name], true
+	return protocol.Setting(name)
 }
 
-// declaredParams returns the parameters of the protocol and of the membership of the first run.
-func declaredParams(settings url.Values) []param.Param {
+// needOf returns the field Needs of a parameter of the first run's protocol.
+func needOf(settings url.Values, name string) param.Setting {
 	protocol, _ := catalog.LookupProtocol(protocolOf(settings))
-	membership, _ := catalog.LookupMembership(membershipOf(settings))
-	return append(protocol.AllParams(), membership.FullParams()...)
+	if i := param.Index(protocol.Params, name); i >= 0 {
+		return protocol.Params[i].Needs
+	}
+	return param.Setting{}
 }
 
 // withOnlyParams removes all parameters of the first run but the kept ones, and those of observers, which suit any run.
