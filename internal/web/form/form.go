@@ -113,23 +113,14 @@ func (d describer) usefulControls(controls ...Control) []Control {
 
 // newMenu returns a menu whose Doc is the Doc of its current option.
 func newMenu(name, label, value string, options []Option) Control {
-	c := Control{Name: name, Kind: Menu, Label: label, Value: value, Options: withValue(options, value)}
+	if indexOfValue(options, value) < 0 { // the value can come from a URL
+		options = append(options, Option{Value: value, Label: value})
+	}
+
+	c := Control{Name: name, Kind: Menu, Label: label, Value: value, Options: options}
 	c.Doc = c.current().Doc
 	return c
 }
-
-// newSlider returns a slider with an option for each of the values. labelOf returns the label of an option.
-func newSlider(name, label, doc, value string, values []string, labelOf func(string) string) Control {
-	c := Control{Name: name, Kind: Slider, Label: label, Doc: doc, Value: value}
-	for _, v := range values {
-		c.Options = append(c.Options, Option{Value: v, Label: labelOf(v)})
-	}
-	c.Options = withValue(c.Options, value)
-	return c
-}
-
-// valueAsLabel is the labelOf function for a slider whose values need no formatting.
-func valueAsLabel(value string) string { return value }
 
 func newSwitch(name, label, doc, value string) Control {
 	options := []Option{{Value: "false", Label: "off"}, {Value: "true", Label: "on"}}
@@ -144,14 +135,6 @@ func (c Control) current() Option {
 // indexOfValue returns the index of the option with a value, or -1.
 func indexOfValue(options []Option, value string) int {
 	return slices.IndexFunc(options, func(o Option) bool { return o.Value == value })
-}
-
-// withValue adds an option for a value if no option has that value. Such a value can come from a URL.
-func withValue(options []Option, value string) []Option {
-	if indexOfValue(options, value) >= 0 {
-		return options
-	}
-	return append(options, Option{Value: value, Label: value})
 }
 
 // sentence turns a phrase of a catalog into a sentence.

@@ -24,7 +24,7 @@ func parse(t testing.TB, query string) url.Values {
 	if strings.Contains(query, "preset=") {
 		settings = without(settings, "topology", "protocol")
 	}
-	own, err := url.ParseQuery(strings.ReplaceAll(query, "%", "%25"))
+	own, err := url.ParseQuery(strings.NewReplacer("%", "%25", "+", "%2B").Replace(query))
 	require.NoError(t, err)
 	for name, values := range own {
 		settings[name] = values

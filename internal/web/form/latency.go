@@ -3,6 +3,10 @@ package form
 import (
 	"net/url"
 	"strings"
+	"time"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/model/link"
 )
 
 const (
@@ -40,10 +44,34 @@ func (d describer) latencyControls() (main, more Control) {
 		return d.latencySourceMenu(value, usualLatency), Control{}
 	}
 
-	ranges := []string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"}
-	rangeLabel := strings.NewReplacer("ms..", "–", "ms", " ms").Replace // such as "1–4 ms"
-	slider := newSlider("latency", "Latency", "", value, ranges, rangeLabel)
+	var offered []link.Latency
+	for _, text := range []string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"} {
+		latency, _ := link.ParseLatency(text)
+		offered = append(offered, latency)
+	}
+	slider := newSlider("latency", "Latency", "", d.setup.Links.Latency, offered, latencyStep)
 	return slider, d.latencySourceMenu(value, value) // the option "Random" keeps the current range
+}
+
+// latencyStep returns the step for a distribution of latencies, which has the place of its mean.
+func latencyStep(latency link.Latency) step {
+	return newStep(latency.String(), latencyLabel(latency), float64(latency.Mean()))
+}
+
+// durationPattern matches what time.Duration.String returns.
+var durationPattern = lazyre.New(`([\d.]+[hmnµs]+)+`)
+
+// latencyLabel returns a label such as "1 ms", "5–20 ms" or "normal 10 ms ± 2 ms".
+func latencyLabel(latency link.Latency) string {
+	words := strings.NewReplacer("..", "–", ":", " ", ",", " ± ", "+", " + ").Replace(latency.String())
+	label := durationPattern().ReplaceAllStringFunc(words, func(text string) string {
+		duration, _ := time.ParseDuration(text)
+		return durationLabel(duration)
+	})
+
+	// A range whose ends have the same unit names that unit once.
+	unit := label[strings.LastIndex(label, " "):]
+	return strings.Replace(label, unit+"–", "–", 1)
 }
 
 // latencySourceMenu offers a random latency, and the sources that are valid with the other settings. value is the

@@ -1,9 +1,9 @@
 package form
 
 import (
+	"math"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
@@ -15,7 +15,7 @@ const usualRate = "10"
 
 func (d describer) messagesGroup() Group {
 	load := d.setup.Load
-	counts := []int{load.Count}
+	var counts []int
 	for _, count := range []int{0, 1, 2, 3, 4, 6, 8} {
 		if isAffordable(with(d.settings, "messages", strconv.Itoa(count))) {
 			counts = append(counts, count)
@@ -23,7 +23,7 @@ func (d describer) messagesGroup() Group {
 	}
 
 	group := Group{Name: "messages", Title: "Messages", Summary: text.Count(load.Count, "message")}
-	count := newSlider("messages", "Count", "", strconv.Itoa(load.Count), integers(counts...), valueAsLabel)
+	count := newSlider("messages", "Count", "", load.Count, counts, integerStep)
 	group.Controls = []Control{count}
 	if load.Count == 0 {
 		return group
@@ -36,14 +36,13 @@ func (d describer) messagesGroup() Group {
 	})
 	controls := []Control{origins}
 	if load.Count > 1 {
-		rates := []string{"1", "2", "5", usualRate, "20", "50", "100", ""} // without a rate, all are sent at once
-		rate := newSlider("rate", "Rate", "", d.flag("rate", ""), rates, d.rateLabel)
+		rate := newSlider("rate", "Rate", "", load.Rate, []float64{1, 2, 5, 10, 20, 50, 100, 0}, d.rateStep)
 		controls = append(controls, rate)
 	}
 	group.Controls = append(group.Controls, d.usefulControls(controls...)...)
 
 	size := newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
-		d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel)
+		load.Size, []int{0, 1 << 10, 16 << 10, 128 << 10}, sizeStep)
 	signed := newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
 		strconv.FormatBool(d.setup.Node.Signed))
 	group.More = d.usefulControls(size, signed)
@@ -58,21 +57,29 @@ func defaultOrigin(settings url.Values) string {
 	return "1"
 }
 
-func (d describer) rateLabel(rate string) string {
+// rateStep returns the step for a value of settings.Load.Rate.
+func (d describer) rateStep(rate float64) step {
+	value := strconv.FormatFloat(rate, 'f', -1, 64)
 	switch {
-	case rate == "":
-		return "all at once"
+	case rate == 0:
+		return newStep("", "all at once", math.Inf(1))
 	case d.setup.Rounds.Synchronous:
-		return rate + " per round"
+		return newStep(value, value+" per round", rate)
 	}
-	return rate + "/s"
+	return newStep(value, value+"/s", rate)
 }
 
-func sizeLabel(size string) string {
-	if size == "" {
-		return "a few bytes"
+// sizeStep returns the step for a value of settings.Load.Size.
+func sizeStep(bytes int) step {
+	if bytes == 0 {
+		return newStep("", "a few bytes", 0)
 	}
-	return strings.Replace(size, "KiB", " KiB", 1)
+
+	value := text.DecimalSize(int64(bytes))
+	if bytes%(1<<10) == 0 && bytes%1000 != 0 {
+		value = text.FormatSize(int64(bytes))
+	}
+	return newStep(value, withSpaceBeforeUnit(value), float64(bytes))
 }
 
 // valuesGroup takes the place of messagesGroup for a protocol that aggregates.

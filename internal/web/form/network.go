@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/study/scenario"
@@ -64,7 +63,7 @@ func (d describer) topologyMenu() Control {
 
 func (d describer) sizeSlider() Control {
 	spec := d.setup.Topology
-	sizes := []int{spec.N}
+	var sizes []int
 	for _, wanted := range usualSizes() {
 		changed := withSize(d.settings, wanted)
 		if n := sizeOf(changed); n <= maxSize && isAffordable(changed) {
@@ -72,11 +71,8 @@ func (d describer) sizeSlider() Control {
 		}
 	}
 
-	label := func(n string) string {
-		count, _ := strconv.Atoi(n)
-		return text.Thousands(count)
-	}
-	return newSlider("num-nodes", "Nodes", "", strconv.Itoa(spec.N), integers(sizes...), label)
+	stepOf := func(n int) step { return newStep(strconv.Itoa(n), text.Thousands(n), float64(n)) }
+	return newSlider("num-nodes", "Nodes", "", spec.N, sizes, stepOf)
 }
 
 // maxSize is the largest number of nodes that the form offers. It allows for 22³ = 10,648, the cube nearest to 10,000.
@@ -195,16 +191,18 @@ func (d describer) argumentSliders() []Control {
 	}
 
 	doc := sentence(p.Doc)
-	var current string
 	var values []int
+	if spec.Kind == topology.Grid {
+		values = append(values, 0)
+	}
+
+	var current int
 	switch value, isSet := spec.Values[p.Name]; {
 	case isSet:
-		current = strconv.Itoa(int(value))
-		values = append(values, int(value))
-	case spec.Kind == topology.Grid:
-		current = squareGrid
-	default: // see topology.Random
-		current = p.Default
+		current = int(value)
+		values = append(values, current)
+	case spec.Kind != topology.Grid: // see topology.Random
+		current, _ = strconv.Atoi(p.Default)
 		doc += " One node has two, because the number of nodes is odd."
 	}
 
@@ -216,32 +214,16 @@ func (d describer) argumentSliders() []Control {
 		}
 	}
 
-	offered := integers(values...)
-	if spec.Kind == topology.Grid {
-		offered = slices.Insert(offered, 0, squareGrid)
-	}
+	offered := ascending(values)
 	if len(offered) < 2 {
 		return nil
 	}
-	label := text.Capitalized(p.Name)
-	return []Control{newSlider(argumentControl, label, doc, current, offered, valueAsLabel)}
-}
 
-func (d describer) lossSlider() Control {
-	loss := d.setup.Links.Loss
-	offered := percentages(0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, loss)
-	return newSlider("loss", "Packet loss", "", percentage(loss), offered, valueAsLabel)
-}
-
-func (d describer) uploadSlider() Control {
-	const doc = "What each node can send per second. It matters for large messages."
-	offered := []string{"1Mbit", "10Mbit", "50Mbit", "100Mbit", "1Gbit", ""}
-	return newSlider("upload", "Upload rate", doc, d.flag("upload", ""), offered, uploadLabel)
-}
-
-func uploadLabel(rate string) string {
-	if rate == "" {
-		return "unlimited"
+	stepOf := func(argument int) step {
+		if spec.Kind == topology.Grid && argument == 0 {
+			return newStep(squareGrid, squareGrid, 0)
+		}
+		return integerStep(argument)
 	}
-	return strings.NewReplacer("Mbit", " Mbit/s", "Gbit", " Gbit/s").Replace(rate)
+	return []Control{newSlider(argumentControl, text.Capitalized(p.Name), doc, current, offered, stepOf)}
 }

@@ -27,7 +27,7 @@ func (d describer) protocolGroup() Group {
 	}
 	if info.RelaysDuplicates {
 		relays := newSlider("relays", "Relay limit", "How many times a node may forward a message to each peer.",
-			d.flag("relays", "1"), []string{"1", "2", "3", "4"}, valueAsLabel)
+			max(1, d.setup.Load.Relays), []int{1, 2, 3, 4}, integerStep)
 		group.Controls = append(group.Controls, relays)
 	}
 

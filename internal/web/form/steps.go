@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"gossip/internal/base/text"
 	"gossip/internal/core/param"
@@ -82,7 +83,7 @@ func scale(values []int64, factor int64) []int64 {
 }
 
 // ascending sorts values, and removes duplicates.
-func ascending[T int | int64 | float64](values []T) []T {
+func ascending[T int | int64](values []T) []T {
 	slices.Sort(values)
 	return slices.Compact(values)
 }
@@ -116,21 +117,8 @@ func durationLabel(d time.Duration) string {
 	return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + " s"
 }
 
-// percentages returns fractions as percentages, ascending and without duplicates.
-func percentages(fractions ...float64) (texts []string) {
-	for _, fraction := range ascending(fractions) {
-		texts = append(texts, percentage(fraction))
-	}
-	return texts
-}
-
-// percentage formats a fraction. It keeps 10 digits, which hides the rounding error of the multiplication.
-func percentage(fraction float64) string { return strconv.FormatFloat(100*fraction, 'g', 10, 64) + "%" }
-
-// integers returns numbers as texts, ascending and without duplicates.
-func integers(numbers ...int) (texts []string) {
-	for _, number := range ascending(numbers) {
-		texts = append(texts, strconv.Itoa(number))
-	}
-	return texts
+// withSpaceBeforeUnit turns an amount such as 16KiB into 16 KiB.
+func withSpaceBeforeUnit(amount string) string {
+	number := strings.TrimRightFunc(amount, unicode.IsLetter)
+	return number + " " + amount[len(number):]
 }
