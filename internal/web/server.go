@@ -56,6 +56,7 @@ func (o Options) routes() *http.ServeMux {
 	mux.Handle("POST /map", JSONHandler(serveMap))
 	mux.Handle("POST /flags", JSONHandler(listFlags))
 	mux.Handle("POST /form", JSONHandler(withSettings(o.describeSettings)))
+	mux.Handle("POST /commands", JSONHandler(withSettings(o.listCommands)))
 	mux.Handle("POST /change", JSONHandler(o.changeSettings))
 	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
 	mux.Handle("POST /lessons", JSONHandler(o.listLessons))

@@ -15,15 +15,20 @@ import (
 )
 
 // describeSettings returns the controls for the settings in the request.
-func (o Options) describeSettings(_ context.Context, settings url.Values) (form.Form, error) {
+func (o Options) describeSettings(ctx context.Context, settings url.Values) (form.Form, error) {
 	described, err := form.Describe(settings)
 	if err != nil {
 		return described, err
 	}
 
 	// The commands are made again, so that they show the name of an uploaded file instead of its temporary path.
-	described.Commands = form.Commands(o.Uploads.withFileNames(settings))
-	return described, nil
+	described.Commands, err = o.listCommands(ctx, settings)
+	return described, err
+}
+
+// listCommands returns the command line of each run that the settings describe. It does not validate the settings.
+func (o Options) listCommands(_ context.Context, settings url.Values) ([]string, error) {
+	return form.Commands(o.Uploads.withFileNames(settings)), nil
 }
 
 // changedSettings are the settings after a control has changed; see form.Apply.

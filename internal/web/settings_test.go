@@ -88,6 +88,8 @@ func TestAnUploadedGraphKeepsItsName(t *testing.T) {
 	require.NoError(t, json.Unmarshal(reply.Body.Bytes(), &described))
 	assert.Equal(t, []string{"gossip simulate file 'my net.txt' --runs 1"}, described.Commands)
 	assert.Equal(t, "3 nodes, my net.txt", described.Groups[1].Summary)
+	reply = post(t, o, "/commands", url.Values{"topology": {topology}, "num-nodes": {"16"}}.Encode())
+	assert.JSONEq(t, `["gossip simulate file 'my net.txt' --runs 1"]`, reply.Body.String())
 
 	for _, name := range []string{"", ".", "..", "../up.txt", "a/b.txt", "/b.txt", "a%0Ab"} {
 		reply := post(t, o, "/graph?name="+name, "1 2\n")

@@ -50,7 +50,7 @@ export async function showSystems(page) {
     about.replaceChildren(...preset.about.map((paragraph) => element('p', {}, paragraph)));
     edit.href = `?${new URLSearchParams([...flagsOf(page.settings), ...looksOf(page.settings)])}`;
     const { settings } = page;
-    const { commands } = await page.ask('/form', flagsOf(settings));
+    const commands = await page.ask('/commands', flagsOf(settings));
     if (settings === page.settings) { // else the user has chosen another system meanwhile
       command.show(commands);
     }
