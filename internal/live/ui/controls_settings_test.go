@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/test/testenv"
 	"gossip/internal/web"
 )
 
@@ -22,6 +23,36 @@ func (p tab) expectRun(words, condition string) {
 }
 
 func field(name string) string { return "[id='field-" + name + "']" }
+
+func TestLongThePanelDoesNotLagBehindThePicture(t *testing.T) {
+	testenv.Long(t)
+	p := newTab(t, startBrowser(t), Options{})
+
+	// The script notes each request, and what the panel says when the first picture appears.
+	_, err := chromedp.Call(p.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
+		Source: `{
+			const { fetch } = window;
+			window.requests = [];
+			window.fetch = (path, init) => requests.push(path) && fetch(path, init);
+			new MutationObserver(() => {
+				if (document.querySelector('#stage > *')) {
+					window.panelAtFirstPicture ??= document.getElementById('panel').textContent;
+				}
+			}).observe(document, { childList: true, subtree: true });
+		}`,
+	})
+	require.NoError(t, err)
+
+	p.open(smallRun)
+	assert.Equal(t, []string{"/form", "/run", "/map"}, value[[]string](p, "requests"))
+	panel := value[string](p, "panelAtFirstPicture")
+	assert.Contains(t, panel, "Packet loss")
+	assert.Contains(t, panel, "gossip simulate random 3 -n 16")
+
+	p.open("show=systems&preset=consul-lan")
+	assert.Equal(t, []string{"/run", "/commands", "/map"}, value[[]string](p, "requests"))
+	assert.Contains(t, p.text("#command"), "gossip simulate --preset consul-lan -n 16")
+}
 
 // useSettings operates the controls of a simulation. It leaves two sides.
 func useSettings(p tab) {

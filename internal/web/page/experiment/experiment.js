@@ -21,6 +21,7 @@ const openAtFirst = 2; // groups
 export async function showExperiment(page) {
   const experiment = new Experiment(page);
   const { settings } = page;
+  await experiment.prepareForm(); // else the first run could play beside an empty panel
   if (await page.load(settings, 0, { play: true }) === false) {
     await experiment.recover(settings);
   }
@@ -33,6 +34,8 @@ class Experiment {
   waiting = new Map();
   /** @type {string[]} what the last changes did to other settings */
   notes = [];
+  /** @type {{query: string, form: object} | undefined} see prepareForm */
+  #prepared;
 
   /** @param {Page} page */
   constructor(page) {
@@ -121,12 +124,30 @@ class Experiment {
   }
 
   /**
+   * prepareForm gets the controls for the page's settings before their run is made, so that both appear together.
+   * @returns {Promise<void>}
+   */
+  async prepareForm() {
+    const flags = flagsOf(this.page.settings);
+    const form = await this.page.ask('/form', flags).catch(() => undefined); // the run reports the error
+    this.#prepared = form && { query: String(flags), form };
+  }
+
+  /** @returns {Promise<any>} the controls for the page's settings */
+  async #requestForm() {
+    const flags = flagsOf(this.page.settings);
+    const prepared = this.#prepared;
+    this.#prepared = undefined;
+    return prepared?.query === String(flags) ? prepared.form : this.page.ask('/form', flags);
+  }
+
+  /**
    * describe shows the controls for the settings of the run. Until then the panel is marked as busy.
    * @returns {Promise<void>}
    */
   async #describe() {
     const { panel } = this.page;
-    const request = this.latest = this.page.ask('/form', flagsOf(this.page.settings));
+    const request = this.latest = this.#requestForm();
     panel.ariaBusy = 'true';
     const { groups, faults, lengths, commands } = await request.finally(() => {
       if (request === this.latest) {
