@@ -101,7 +101,6 @@ func (f *film) recordLiveNetwork() {
 	f.expect("gossip.sides[0].data.ids.length === 15 && said.textContent.endsWith('removed')")
 	f.shoot(time.Second)
 
-	f.pick("#send [name=node]", "1")
 	f.recordMessage("Hello again", "2")
 }
 

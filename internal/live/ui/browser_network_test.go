@@ -107,6 +107,8 @@ func sendToRealNodes(p tab) {
 	p.press("nn")
 	assert.Equal(p, "Node 2", p.text("#node h2"))
 	p.press("m")
+	expectText(p, "#confirmation h2", "Send a message from node 2")
+	p.press(kb.Enter)
 	p.wait("gossip.player.playing && gossip.player.t > 0")
 	p.press("[[[[") // so slow that the next message comes during this replay
 	gossipCommand(p, o, "send-message", "2", "second")

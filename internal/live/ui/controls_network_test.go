@@ -68,12 +68,15 @@ func startInThePage(p tab) {
 	p.checkAccessibility()
 
 	p.slide("#start [name=nodes]", 0)
-	expectText(p, "#start-size", "1")
+	p.expect("%s.value === '1'", element("#start-size"))
 	p.click("#topologies [value=turan]")
 	expectCommand(p, "#start-command", "start-network turan 3 -n 3 --ports-origin 0")
 	p.click("#topologies [value=random-regular]")
-	p.slide("#start [name=nodes]", 4.0/63)
-	expectText(p, "#start-size", "5")
+	p.fill("#start-size", "65")
+	p.click("#start-network") // the browser refuses the form
+	p.expect("%s.matches(':invalid:focus')", element("#start-size"))
+	p.fill("#start-size", "5")
+	p.expect("start.nodes.value === '5'")
 	p.click("#start-more summary")
 	p.pick("#start [name=protocol]", "plumtree")
 	p.pick("#start [name=membership]", "sampling") // over which plumtree cannot run
@@ -118,8 +121,12 @@ func sendToTopic(p tab) {
 func sendTexts(p tab) {
 	clickNode(p, 0, 1)
 	p.click(nodeButton("m"))
-	expectReplay(p, "Hello", 2)
+	p.fill("#confirmation input", "Hi")
+	p.click("#confirm")
+	expectReplay(p, "Hi", 2)
 	clickNode(p, 0, 3)
+	assert.Equal(p, "2", value[string](p, "send.node.value"), "looking at a node does not change the sender")
+	p.pick("#send [name=node]", "4")
 	p.fill("#send input", "it's tea time")
 	p.click("#send button")
 	expectReplay(p, "it's tea time", 4)
@@ -130,7 +137,7 @@ func sendTexts(p tab) {
 	assert.EqualValues(p, 2, value[float64](p, "gossip.player.speed"))
 	expectText(p, "#message-total", "3")
 	p.click("#sent :nth-child(2) button")
-	expectReplay(p, "Hello", 2)
+	expectReplay(p, "Hi", 2)
 	p.expect("gossip.player.playing")
 	p.clickAt(p.pointIn("#track", 0.1))
 	p.click("#speed")
@@ -144,12 +151,16 @@ func inspectNodes(p tab) {
 	p.click("#held .paths button")
 	p.hover(p.pointIn("#node h2", 0.5))
 	p.expect("gossip.sides[0].view.pointedPath.at(-1) === 3") // the click has pinned the path
+	p.click("#sent button")
+	expectReplay(p, "it's tea time", 4)
+	p.expect("gossip.player.playing && gossip.sides[0].view.pointedPath.length === 0") // it is not one of this replay
+	p.clickAt(p.pointIn("#track", 0.1))
 
 	p.click("#peers button")
 	expectText(p, "#node h2", "Node 2")
 	p.click("#close-node")
 	p.expect("node.hidden && gossip.chosen < 0 && %s.value === ''", element("#chosen-node"))
-	p.expect("gossip.sides[0].view.pointedPath.length === 0")
+	p.expect("gossip.sides[0].view.peers.length === 0")
 }
 
 // turnPages needs more than a page of messages at the chosen node.

@@ -32,6 +32,9 @@ func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.
 	r := replay{Recording: restingNetwork(rec, withRemovedNodes(nodes, messages))}
 	setTopic(&r.Recording, messages[0].Topic, rec)
 	addTraced(&r.Recording, messages, max(notBeforeNS, entryNS(rec, messages)), rec.LongestLatency())
+	if len(r.Removed) > 0 {
+		r.AddNotes("a removed node reports no copies, so the figures leave it out, and its times are estimates")
+	}
 
 	for i, m := range messages { // addTraced has sorted them
 		r.Messages[i].Text = shownText(m.Text)

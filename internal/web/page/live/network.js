@@ -20,6 +20,7 @@ import { TraceTable } from './network_trace.js';
 /**
  * Data is the part of Recording in recording.go that the live view reads or writes.
  * @typedef {object} Data
+ * @property {string} title
  * @property {string} protocol
  * @property {string} kind
  * @property {number} seed
@@ -127,6 +128,9 @@ class LiveView {
     this.stage = new Stage(page, this.keys, (replayed) => {
       this.messages.markReplayed(replayed?.traces ?? []);
       this.trace.show(replayed);
+      if (replayed) {
+        this.card.noteReplay(replayed.title);
+      }
     });
     this.load = new LoadCharts();
     this.estimates = new EstimateChart();
@@ -207,6 +211,7 @@ class LiveView {
     document.title = 'gossip: no network is running';
     this.clear();
     this.form.show(reason);
+    scrollTo(0, 0);
   }
 
   /** @returns {void} */
@@ -215,13 +220,13 @@ class LiveView {
   }
 
   /**
-   * showSelection makes the forms act at the selected node, and says how that is now.
+   * showSelection says how the selected node is now.
    * @returns {void}
    */
   showSelection() {
     const { sides: [side], chosen } = this.page;
     const id = side?.data.ids[chosen];
-    this.panel.chooseNode(id);
+    this.panel.noteSelection(id);
     if (id === undefined) {
       return this.card.select(undefined);
     }

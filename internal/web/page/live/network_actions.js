@@ -10,6 +10,7 @@ import { pauseOf } from './network_panel.js';
  * @property {string} label
  * @property {() => unknown} run
  * @property {string} [key] which works even while the button is folded away
+ * @property {string} [title]
  * @property {boolean} [danger]
  * @property {boolean} [isFolded]
  */
@@ -62,11 +63,17 @@ export class NodeActions {
       return [];
     }
 
-    const send = { label: 'Send', key: 'm', run: () => panel.send(id) };
+    const send = { label: 'Send', key: 'm', run: () => panel.send(id, name) };
     const write = computes === 'mean' ? { label: 'Set input', key: 'v', run: () => panel.edit('set-input', id) }
       : { label: 'Write', key: 'v', run: () => panel.edit('write', id) };
-    const remove = { label: 'Remove', key: 'x', run: () => this.#remove(id, name), danger: true };
-    const crash = { label: 'Crash', key: 'k', run: () => faults.inject(`crash ${id}`), danger: true };
+    const remove = {
+      label: 'Remove', key: 'x', run: () => this.#remove(id, name), danger: true,
+      title: 'The node leaves the network permanently, and its peers forget it',
+    };
+    const crash = {
+      label: 'Crash', key: 'k', run: () => faults.inject(`crash ${id}`), danger: true,
+      title: 'The process ends without warning, and can be restarted',
+    };
     const restart = { label: 'Restart', key: 'r', run: () => this.#restart(id, name) };
     const pauseFault = pauseOf(this.state.faults, id);
     const pause = pauseFault ? { label: 'Resume', key: 'u', run: () => faults.heal([pauseFault]) }

@@ -21,9 +21,10 @@ const markup = `
     <div class="heading"><h3>Peers <b id="peer-count"></b></h3><code id="peers-command"></code></div>
     <ul id="peers"></ul>
     <div class="heading"><h3>Messages <b id="held-count"></b></h3><code id="messages-command"></code></div>
-    <div id="path-hint" class="hint">Point at a path to draw it.</div>
+    <div id="path-hint" class="hint">Each copy has a path. Point at one to draw it.</div>
     <ul id="held"></ul>
-  </div>`;
+  </div>
+  <h3 id="in-replay"></h3>`;
 
 export class NodeCard {
   /** @type {number | undefined} the ID of the selected node, if that is running */
@@ -86,6 +87,16 @@ export class NodeCard {
         find('node-holds').ariaBusy = 'false';
       }
     }
+  }
+
+  /**
+   * noteReplay names the message that the end of the card tells about. A pinned path would seem to be one of its paths.
+   * @param {string} title of a new replay
+   * @returns {void}
+   */
+  noteReplay(title) {
+    find('in-replay').textContent = title;
+    this.#pin(undefined);
   }
 
   /**
@@ -154,7 +165,7 @@ export class NodeCard {
 
   /**
    * pin keeps a path in the picture, or ends that. A touch screen has no other way to point.
-   * @param {HTMLButtonElement} button
+   * @param {HTMLButtonElement | undefined} button
    * @returns {void}
    */
   #pin(button) {

@@ -8,6 +8,7 @@ import { element } from '../base/dom.js';
  * @property {string} text what the action will do
  * @property {string} action the label of the button that confirms it
  * @property {HTMLLabelElement} [field] an input that the action needs
+ * @property {boolean} [isHarmless]
  */
 
 /**
@@ -15,9 +16,9 @@ import { element } from '../base/dom.js';
  * @param {Question} question
  * @returns {Promise<boolean>} whether the user confirmed
  */
-export function confirmAction({ title, text, action, field }) {
+export function confirmAction({ title, text, action, field, isHarmless }) {
   const cancel = element('button', { id: 'cancel', type: 'button', autofocus: !field }, 'Cancel');
-  const confirm = element('button', { id: 'confirm', className: 'danger', value: 'yes' }, action);
+  const confirm = element('button', { id: 'confirm', className: isHarmless ? 'primary' : 'danger', value: 'yes' }, action);
   const dialog = element('dialog', { id: 'confirmation' }, element('form', { method: 'dialog' },
     element('h2', { id: 'confirmation-title' }, title), element('p', { id: 'confirmation-text' }, text), field ?? '',
     element('div', { className: 'buttons' }, cancel, confirm)));

@@ -16,8 +16,10 @@ const markup = `
     <form id="start" class="card">
       <fieldset>
         <fieldset id="topologies"><legend>Topology</legend></fieldset>
-        <label><span>Nodes <span id="start-size" aria-hidden="true"></span></span>
-          <input name="nodes" type="range"></label>
+        <div id="size">
+          <label>Nodes <input id="start-size" type="number" required></label>
+          <input name="nodes" type="range" aria-label="Nodes">
+        </div>
         <details id="start-more" class="more">
           <summary>Protocol and membership</summary>
           <div>
@@ -53,21 +55,28 @@ export class StartForm {
     const form = find('start');
     this.fields = form.querySelector('fieldset');
     this.nodes = /** @type {HTMLInputElement} */ (form.querySelector('[name=nodes]'));
+    this.size = /** @type {HTMLInputElement} */ (find('start-size'));
     this.protocol = form.querySelectorAll('select')[0];
     this.membership = form.querySelectorAll('select')[1];
 
     find('topologies').append(...status.topologies.map((topology) =>
       topologyOption(topology, topology.name === status.default_topology)));
-    Object.assign(this.nodes, { max: status.max_nodes, value: status.default_nodes });
+    for (const input of [this.nodes, this.size]) {
+      Object.assign(input, { max: status.max_nodes, value: status.default_nodes });
+    }
     this.protocol.append(...catalog.protocols.map(optionOf));
     this.membership.append(...catalog.memberships.map(optionOf));
     this.protocol.value = status.default_protocol;
     find('stop-command').textContent = commands.line(['stop-network']);
-    form.addEventListener('input', () => this.#explain());
+    form.addEventListener('input', ({ target }) => {
+      this.#matchSizes(target);
+      this.#explain();
+    });
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       this.#start();
     });
+    this.#matchSizes();
     this.#explain();
   }
 
@@ -91,6 +100,20 @@ export class StartForm {
   }
 
   /**
+   * matchSizes gives the slider and the number field the same value, which the topology allows.
+   * @param {EventTarget} [changed] the control that the user has changed
+   * @returns {void}
+   */
+  #matchSizes(changed) {
+    this.nodes.min = this.size.min = String(this.#topology.min_nodes);
+    if (changed !== this.size) {
+      this.size.value = this.nodes.value;
+    } else if (this.size.validity.valid) { // otherwise the browser refuses the form, and says why
+      this.nodes.value = this.size.value;
+    }
+  }
+
+  /**
    * explain describes the choices. It replaces a protocol that cannot run over the membership.
    * @returns {void}
    */
@@ -104,9 +127,6 @@ export class StartForm {
     const limit = membership.hasLinks ? '' : ' It keeps no links, so only periodic protocols run over it.';
     find('about-protocol').textContent = sentence(protocols[this.protocol.selectedIndex].summary);
     find('about-membership').textContent = sentence(membership.summary) + limit;
-
-    this.nodes.min = String(this.#topology.min_nodes);
-    find('start-size').textContent = this.nodes.value;
     find('start-command').textContent = this.commands.line(this.#words());
   }
 

@@ -1,12 +1,13 @@
 // @ts-check
 // The controls of a running network, except those for faults.
-import { find, fromHTML } from '../base/dom.js';
+import { element, find, fromHTML } from '../base/dom.js';
 import { amount, nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
 
 /** @typedef {import('./network.js').State} State */
 
 const loadSeconds = 10;
+const isPhone = matchMedia('(max-width: 760px)'); // as in network.css
 const computed = { mean: 'computes the mean', median: 'computes a median', model: 'trains a model' };
 
 const markup = `
@@ -37,6 +38,8 @@ const markup = `
     </form>
     <section id="inspect">
       <label class="inline"><b>Inspect or remove a node</b><select id="chosen-node"></select></label>
+    </section>
+    <section>
       <div class="buttons">
         <button id="add-node">Add a node</button><button id="stop-network" class="danger">Stop the network</button>
       </div>
@@ -139,39 +142,49 @@ export class NetworkPanel {
   }
 
   /**
-   * chooseNode makes the forms act at a node that the user has just selected.
-   * @param {number | undefined} id undefined if no node is selected
+   * noteSelection shows which node is selected.
+   * @param {number | undefined} id undefined if none is
    * @returns {void}
    */
-  chooseNode(id) {
+  noteSelection(id) {
     if (id === this.chosen) {
       return;
     }
 
     this.chosen = id;
-    const condition = id === undefined ? 'removed' : this.conditionOf(id);
-    this.chooser.value = condition === 'removed' ? '' : String(id);
-    if (condition === 'running') {
-      this.nodeMenus.forEach((menu) => menu.value = String(id));
-    }
-    if (id !== undefined) {
-      find('node').querySelector('h2').scrollIntoView({ block: 'nearest' }); // on a phone, it may be out of view
+    this.chooser.value = this.state.ids.includes(id) ? String(id) : '';
+    if (isPhone.matches) {
+      find('playback').scrollIntoView({ block: 'start' }); // the card follows it, and the picture stays above it
     }
   }
 
   /**
-   * send sends the text of the form.
+   * send asks for a text, and submits the form with it.
    * @param {number} id of the node that sends it
-   * @returns {void}
+   * @param {string} name of that node
+   * @returns {Promise<void>}
    */
-  send(id) {
-    const form = /** @type {HTMLFormElement} */ (find('send'));
+  async send(id, name) {
     if (this.conditionOf(id) !== 'running') {
       this.page.fail(new Error(`Node ${id} cannot send (state: ${this.conditionOf(id)}). Select another node.`));
       return;
     }
-    form.querySelector('select').value = String(id);
-    form.requestSubmit();
+
+    const form = /** @type {HTMLFormElement} */ (find('send'));
+    const input = element('input', { name: 'text', placeholder: 'Hello', autocomplete: 'off' });
+    const topic = find('topics').querySelector('select').value;
+    const isConfirmed = await confirmAction({
+      title: `Send a message from node ${name}`,
+      text: topic ? `It goes to the subscribers of the topic ${topic}.` : 'Gossip carries it to the other nodes.',
+      field: element('label', {}, 'Text', input),
+      action: 'Send',
+      isHarmless: true,
+    });
+    if (isConfirmed) {
+      form.querySelector('input').value = input.value;
+      form.querySelector('select').value = String(id);
+      form.requestSubmit();
+    }
   }
 
   /**
@@ -181,8 +194,10 @@ export class NetworkPanel {
    * @returns {void}
    */
   edit(form, id) {
-    this.chosen = undefined;
-    this.chooseNode(id);
+    if (this.conditionOf(id) === 'running') {
+      find(form).querySelector('select').value = String(id);
+    }
+
     const input = [...find(form).querySelectorAll('input')].at(-1);
     find(form).closest('details')?.toggleAttribute('open', true);
     input.focus();

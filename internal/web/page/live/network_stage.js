@@ -172,9 +172,12 @@ export class Stage {
     for (const button of find('writes').querySelectorAll('button')) {
       button.ariaCurrent = String(Boolean(replayed) && button.value === about);
     }
+    if (replayed) {
+      replayed.title = `Replay: ${shorten(entryOf(replayed)[0], maxTitle)}`;
+    }
     this.onshow(replayed);
 
-    await page.show([Object.assign(data, replayed && { title: `Replay: ${shorten(entryOf(replayed)[0], maxTitle)}` })]);
+    await page.show([data]);
     this.#places.remember(data);
   }
 

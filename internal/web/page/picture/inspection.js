@@ -17,6 +17,7 @@ import { paintTag } from './tags.js';
  */
 
 const peerOpacity = 0.45;
+const tagSize = 12; // of its font
 const placesTried = 24; // for a node that the picture lacks
 const goldenAngle = 2.4; // steps of this angle spread points evenly on a spiral
 
@@ -39,16 +40,24 @@ export function paintPeerLinks(c, view) {
 }
 
 /**
- * paintFormerNodes paints the removed nodes of a replay. It also paints the links over which these and the crashed
- * nodes got the message, which the tree of the first copies leaves out.
+ * paintFormerNodes paints the removed nodes of a replay, with the links that they used. It also paints the links over
+ * which these and the crashed nodes got the message, which the tree of the first copies leaves out.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
 export function paintFormerNodes(c, view) {
-  const { recording, recording: { removed, lostAt, deliveries: { node, from, at } } } = view;
+  const { recording, recording: { removed, lostAt, packets, deliveries: { node, from, at } } } = view;
   if (!recording.traces) {
     return;
+  }
+
+  if (removed.length > 0 && view.marks.has('links')) {
+    const used = range(0, packets.from.length).filter((i) => removed.includes(packets.from[i]))
+      .map((i) => [packets.from[i], packets.to[i]]);
+    c.setLineDash([4, 4]);
+    strokeLinks(c, view, used, themes[view.theme].waitingOutline, 1);
+    c.setLineDash([]);
   }
 
   const atFormerNodes = range(0, view.count).filter((i) => from[i] >= 0 && lostAt[i] === at[i]);
@@ -83,7 +92,7 @@ function paintOutline(c, { radius, theme }, { x, y }) {
  * @returns {void}
  */
 export function paintPointedPath(c, view) {
-  const { pointer } = themes[view.theme];
+  const { pointer, name } = themes[view.theme];
   const stops = stopsOf(view);
   const width = Math.max(2.5, view.radius * 0.26);
   for (const [i, to] of stops.slice(1).entries()) {
@@ -101,8 +110,7 @@ export function paintPointedPath(c, view) {
 
   for (const stop of stops.filter(({ index }) => index < 0)) {
     paintOutline(c, view, stop);
-    const size = Math.max(11, 0.5 * view.radius);
-    paintTag(c, `${stop.id} (removed)`, stop.x, stop.y, size, themes[view.theme].name, false);
+    paintTag(c, `${stop.id}, removed`, stop.x, stop.y + view.radius + tagSize, tagSize, name, false);
   }
 }
 

@@ -149,9 +149,9 @@ export function choose(page, node) {
   showLegendOfNode(page);
   if (node >= 0) {
     find('node').querySelector('h2').textContent = `Node ${nodeText(page.sides[0].recording, node)}`;
-    const buttons = page.nodeActions(node).map(({ label, key, run, danger, isFolded = false }) => ({
+    const buttons = page.nodeActions(node).map(({ label, key, run, danger, title = '', isFolded = false }) => ({
       textContent: key ? `${label} (${key.toUpperCase()})` : label, ariaKeyShortcuts: key ?? null, onclick: run,
-      className: danger ? 'danger' : '', hidden: isFolded,
+      className: danger ? 'danger' : '', title, hidden: isFolded,
     }));
     // The elements stay: a click is lost if a report from the network replaces its button before the release.
     const box = find('node').querySelector('.buttons');
