@@ -163,8 +163,9 @@ func inspectNodes(p tab) {
 	p.expect("gossip.sides[0].view.peers.length === 0")
 }
 
-// turnPages needs more than a page of messages at the chosen node.
+// turnPages needs more than a page of messages.
 func turnPages(p tab) {
+	p.pick("#chosen-node", "6")
 	for _, list := range []string{"#history", "#node-holds"} {
 		p.click(list + " [name=older]")
 		p.expect("%s.textContent.startsWith('7–')", element(list+" .pager small"))

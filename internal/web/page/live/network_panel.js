@@ -235,6 +235,8 @@ export class NetworkPanel {
     if (this.#load) {
       return this.#load.abort();
     }
+
+    this.page.choose(-1); // the card of a node would push the charts of the load out of view
     this.#load = new AbortController();
     find('toggle-load').textContent = 'Stop';
     const words = ['bench', '--rate', rate, '--messages', Math.ceil(rate * loadSeconds)];
