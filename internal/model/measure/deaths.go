@@ -85,3 +85,9 @@ type Period struct {
 	// IsOpen says that the run ended before the period. Until cannot tell that, because a run may end at a recovery.
 	IsOpen bool `json:"open,omitzero"`
 }
+
+// PoolDeath says when the pool came to list a live member as dead. One death can have several periods.
+type PoolDeath struct {
+	Node int
+	At   float64
+}

@@ -31,6 +31,8 @@ type Result struct {
 	Deaths, StillDead Deaths
 	// Periods is sorted by member and time. It is nil unless Request.Listings asks for it.
 	Periods []Period
+	// PoolDeaths has the deaths that Deaths.Pool counts, ascending by time. It also needs Request.Listings.
+	PoolDeaths []PoolDeath
 
 	// IdleFaults says why faults have touched nothing, by fault.Change.Number; nil if all have touched something.
 	IdleFaults map[int]fault.Idleness

@@ -22,13 +22,22 @@ import (
 func (r *Report) metricLabel(m measure.Metric) (name, unit string) {
 	switch {
 	case m.Unit == "time":
-		return timeLabel(m), " (" + r.unitOf("time") + ")"
+		unit = " (" + r.unitOf("time") + ")"
 	case hasUsersUnit(m):
-		return text.Words(m.Axis), " (" + m.Unit + ")"
-	case measure.IsUsersMetric(m.Base()):
-		return text.Words(m.Axis), ""
+		unit = " (" + m.Unit + ")"
 	}
-	return m.Axis, ""
+	return MetricLabel(m), unit
+}
+
+// MetricLabel returns the name of a metric in words.
+func MetricLabel(m measure.Metric) string {
+	switch {
+	case m.Unit == "time":
+		return timeLabel(m)
+	case hasUsersUnit(m), measure.IsUsersMetric(m.Base()):
+		return text.Words(m.Axis)
+	}
+	return m.Axis
 }
 
 // timeLabel returns the name of a time on an axis.

@@ -6,7 +6,6 @@ import (
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
-	"gossip/internal/study/experiment"
 )
 
 // This file collects the notes of a report, and chooses those that each format shows.
@@ -188,15 +187,6 @@ func (r *Report) CSVNotes() []string {
 func (r *Report) LaTeXNotes() []string {
 	_, notes := r.splitFootnotes(r.notesWithOrigin(r.notedMetrics(), HeadKinds()...))
 	return append(r.unmarked(notes, r.pointAsTyped).Paragraphs(), r.statusLines()...)
-}
-
-// NotesOfFirstRun returns the notes for an output that shows only the first run of a design, without a table of
-// metrics. It leaves out the notes about the values in such a table.
-func NotesOfFirstRun(d *experiment.Design, run experiment.Run) note.List {
-	made := make([]*experiment.Run, len(d.Points)*d.Runs)
-	made[0] = &run
-	r := New(d, made)
-	return r.unmarked(r.notes(nil), r.pointAsTyped)
 }
 
 // statusLines returns the hash of the traces if it was asked for, and says if some runs were not finished.

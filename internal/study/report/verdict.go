@@ -31,20 +31,27 @@ func (r *Report) verdict(p Summary) []string {
 	return r.incidentOf(p).Sentences()
 }
 
-// writeVerdicts writes the verdict of an incident, and of each point at which live members were listed as dead. Like
-// the timeline, it is only for sweeps of up to maxPanels points.
-func (r *Report) writeVerdicts(page text.Page, shown []string) {
+// shownVerdict returns the verdict of a point if it is worth saying: for an incident, and if live members were listed
+// as dead. Like the timeline, it is only for sweeps of up to maxPanels points.
+func (r *Report) shownVerdict(p Summary, shown []string) []string {
 	hasDeathMetric := hasFamily(shown, measure.Suspicions, measure.FalseDeaths, measure.Incidents)
 	showsDeaths := hasDeathMetric || r.Points[0].Setup.Request.Listings
 	if !showsDeaths || len(r.Points) > maxPanels {
-		return
+		return nil
 	}
 
 	isSingleIncident := len(r.Points) == 1 && slices.Contains(shown, "pool_deaths")
+	if !isSingleIncident && !r.incidentOf(p).HasDeaths() {
+		return nil
+	}
+	return r.verdict(p)
+}
+
+// writeVerdicts writes the shownVerdict of each point.
+func (r *Report) writeVerdicts(page text.Page, shown []string) {
 	for _, p := range r.Points {
-		sentences := r.verdict(p)
-		isWorthSaying := isSingleIncident || r.incidentOf(p).HasDeaths()
-		if sentences == nil || !isWorthSaying {
+		sentences := r.shownVerdict(p, shown)
+		if sentences == nil {
 			continue
 		}
 

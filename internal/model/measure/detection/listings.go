@@ -127,6 +127,7 @@ func (l *listings) noteDead(o Opinion, listed *listing) bool {
 
 	listed.beginPoolDeath(o.At)
 	l.poolDeaths[o.Member]++
+	l.timeline.addPoolDeath(o.At, o.Member)
 	return true
 }
 
@@ -236,5 +237,5 @@ func (l *listings) endSettling() {
 			l.poolDeaths[member] = 1
 		}
 	}
-	l.timeline.endSettling()
+	l.timeline.endSettling(l.poolDeaths)
 }

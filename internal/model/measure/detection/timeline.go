@@ -2,6 +2,7 @@ package detection
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -19,6 +20,8 @@ type timeline struct {
 
 	current map[int]measure.Period // the period in which each accused member is, by ID
 	ended   []measure.Period
+
+	poolDeaths []measure.PoolDeath
 }
 
 func newTimeline(affected []int) *timeline {
@@ -85,8 +88,15 @@ func (t *timeline) updatePeriod(at time.Duration, member int, level measure.Leve
 	}
 }
 
-// endSettling is called after the settle time. It restarts each curve and each current period at time 0.
-func (t *timeline) endSettling() {
+func (t *timeline) addPoolDeath(at time.Duration, member int) {
+	if t != nil {
+		t.poolDeaths = append(t.poolDeaths, measure.PoolDeath{Node: member, At: float64(at)})
+	}
+}
+
+// endSettling is called after the settle time. It restarts each curve, each current period and the pool deaths that
+// still last at time 0.
+func (t *timeline) endSettling(lastingDeaths measure.Counts) {
 	if t == nil {
 		return
 	}
@@ -101,9 +111,14 @@ func (t *timeline) endSettling() {
 		period.From = 0
 		t.current[member] = period
 	}
+
+	t.poolDeaths = nil
+	for _, member := range slices.Sorted(maps.Keys(lastingDeaths)) {
+		t.addPoolDeath(0, member)
+	}
 }
 
-// SetListings adds the ListingCurves and the periods to the result, if the run has recorded them.
+// SetListings adds the ListingCurves, the periods and the pool deaths to the result, if the run has recorded them.
 func (d *Meter) SetListings(r *measure.Result, end, unit time.Duration) {
 	if d.listings == nil || d.listings.timeline == nil {
 		return
@@ -122,6 +137,11 @@ func (d *Meter) SetListings(r *measure.Result, end, unit time.Duration) {
 		}))
 	}
 	r.Periods = t.periods(end, unit)
+
+	r.PoolDeaths = slices.Clone(t.poolDeaths)
+	for i := range r.PoolDeaths {
+		r.PoolDeaths[i].At /= float64(unit)
+	}
 }
 
 // periods returns all periods as Result.Periods has them. The current periods last until end.
