@@ -3,7 +3,6 @@ package ui
 import (
 	"context"
 	"fmt"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -21,7 +20,6 @@ func testMemberships(t *testing.T, ctx context.Context) {
 	mendANetwork(p)
 	followADetection(p)
 	compareDetectors(p)
-	showTheMetricsOfDetection(p)
 	watchNodesJoin(p)
 }
 
@@ -33,7 +31,7 @@ func watchNodesJoin(p tab) {
 	assert.Empty(p, value[[]int](p, recording+".crashed(5e5)"))
 	assert.Equal(p, []int{7}, value[[]int](p, recording+".crashed(4e6)"))
 	assert.Equal(p, []int{4, 8, 7}, value[[]int](p, "[5e5, 2e6, 4e6].map((t) => "+recording+".detection.live(t))"))
-	assert.Equal(p, []int{7}, value[[]int](p, recording+".detection.episodes.map(({ node }) => node)"))
+	assert.Equal(p, []string{"8"}, shownTexts(p, ".timeline .member"))
 }
 
 func mendANetwork(p tab) {
@@ -106,9 +104,9 @@ func followADetection(p tab) {
 	assert.Contains(p, p.text("#opinions"), "considers dead: 8")
 	assert.Equal(p, "100%: 7 of 7 live nodes have declared node 8 dead", headlineAt(p, "Infinity"))
 	assert.Equal(p, 7, value[int](p, "gossip.sides[0].view.toSVG(gossip.player.t).split('>8 dead<').length - 1"))
-	assert.Equal(p, []string{"Opinions about node 8 (nodes)"}, shownTexts(p, "#charts h2"))
-	assert.Equal(p, []string{"Time to suspect", "Time to detect", "Last detection", "False suspicions",
-		"False positives"}, shownTexts(p, "#numbers th"))
+	assert.Equal(p, []string{report.TimelineTitle}, shownTexts(p, "#charts h2"))
+	assert.Equal(p, []string{"detect_first", "detect_dead", "detect_last", "false_positives", "false_alarm_rate",
+		"member_idle_bandwidth"}, shownTexts(p, "#numbers code"))
 }
 
 // compareDetectors looks at SWIM and phi on a phone.
@@ -123,35 +121,10 @@ func compareDetectors(p tab) {
 		[...row.querySelectorAll(':scope > :not(.visually-hidden)')].map((label) => label.getBoundingClientRect())
 			.every((box, i, all) => box.left >= (all[i - 1]?.right ?? 0) && box.right <= innerWidth))`),
 		"no label overlaps another one")
-	assert.Subset(p, shownTexts(p, ".side-row + .side-row b"), []string{"Pause", "Declared dead", "Pause ends"})
+	assert.Subset(p, shownTexts(p, ".side-row + .side-row b"), []string{"Pause", "Node 8 dead"})
 	assert.Equal(p, []string{"hybrid over swim", "hybrid over phi"}, shownTexts(p, "#numbers thead th"))
 	assert.Equal(p, "Phi of node 8 at the other nodes", p.text("#charts h2"))
 	p.press("n")
 	assert.Equal(p, "Phi of node 1 at the other nodes", p.text("#charts h2"), "it follows the chosen node")
 	p.checkAccessibility()
-}
-
-// showTheMetricsOfDetection compares the table at the end of a run with the metrics of simulate.
-func showTheMetricsOfDetection(p tab) {
-	for _, query := range []string{
-		"membership=swim&fault=crash 2..3 at 1s for 12s&fault=crash 5 at 3s&fault=pause 7 at 2s for 15s&loss=0.1",
-		"membership=phi&protocol=hybrid&fault=crash 2 at 1s&fault=partition 7..8 at 1s for 25s",
-	} {
-		query += "&topology=line&num-nodes=8&seed=3&messages=0"
-		results, err := report.Run(p.Context(), designOf(p, query), nil)
-		require.NoError(p, err)
-		p.load(query)
-		p.press(kb.End)
-		rows := value[map[string]string](p, `Object.fromEntries([...numbers.tBodies[0].rows]
-			.filter((row) => !row.hidden)
-			.map(({ cells }) => [cells[0].title.match(/\((\w+)\)$/)[1], cells[1].textContent]))`)
-		require.GreaterOrEqual(p, len(rows), 3)
-		for name, shown := range rows {
-			want, _ := results.Points[0].Runs[0].Value(name)
-			assert.Positive(p, want, "%s of %s", name, query)
-			got, err := strconv.ParseFloat(strings.TrimSuffix(shown, " s"), 64)
-			require.NoError(p, err)
-			assert.InDelta(p, want, got, 0.0051, "%s of %s", name, query)
-		}
-	}
 }

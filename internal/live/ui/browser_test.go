@@ -39,6 +39,7 @@ func TestLongThePage(t *testing.T) {
 	t.Run("packets", func(t *testing.T) { testPackets(t, ctx) })
 	t.Run("marks", func(t *testing.T) { testMarks(t, ctx) })
 	t.Run("memberships", func(t *testing.T) { testMemberships(t, ctx) })
+	t.Run("incidents", func(t *testing.T) { testIncidents(t, ctx) })
 	t.Run("picture", func(t *testing.T) { testPicture(t, ctx) })
 	t.Run("causes", func(t *testing.T) { testCauses(t, ctx) })
 	t.Run("charts", func(t *testing.T) { testCharts(t, ctx) })

@@ -37,6 +37,8 @@ type traceRecorder struct {
 	traffic
 
 	round          time.Duration // the length of a round in the trace; 0 if the run has no rounds
+	graph          *topology.Graph
+	meter          *traceMeter // nil without a membership
 	held           HeldValues
 	messageIndexes []int // element i is the index in Messages of message i+1 of the trace
 }
@@ -68,6 +70,7 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 			return nil, problem.AsUsage(err)
 		}
 		r.SetMembership(protocol)
+		r.meter = newTraceMeter(protocol, r.graph)
 	}
 	if err := r.readSimulation(reader); err != nil {
 		return nil, err
@@ -89,6 +92,7 @@ func newTraceRecorder(h trace.Header) (*traceRecorder, error) {
 	}
 
 	r := &traceRecorder{traffic: newTraffic(h), round: time.Duration(h.RoundNS), held: make(HeldValues)}
+	r.graph = graph
 	r.Title = h.Protocol
 	r.Protocol = h.Protocol
 	if r.round > 0 {
@@ -115,20 +119,24 @@ func (r *traceRecorder) readSimulation(reader *trace.Reader) error {
 		return nil
 	})
 
+	end := lastAt
 	full, isFull := errors.AsType[fullError](err)
 	switch {
 	case isFull:
-		r.End = r.time(lastAt)
 		r.IsCut = true
 		r.cutAt = lastAt
 		r.AddNotes(full.note(lastAt, r.round))
 	case err != nil:
 		return err
 	default:
-		r.End = r.time(reader.End().At)
+		end = reader.End().At
 	}
 
+	r.End = r.time(end)
 	r.keepInFlight()
+	if r.Members != nil {
+		r.Findings = r.meter.findings(end, r.round)
+	}
 	return nil
 }
 

@@ -79,6 +79,7 @@ func (r *traceRecorder) addWithMembers(record *trace.ParsedRecord) error {
 	node := int(record.Node) - 1
 	r.addToProbes(record, at)
 	r.Members.noteCause(record)
+	r.meter.add(record)
 
 	switch record.Kind {
 	case trace.ViewChanged:

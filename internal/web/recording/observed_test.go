@@ -55,11 +55,11 @@ func TestObserver(t *testing.T) {
 
 	sides := form.Sides(settings)
 	require.Len(t, sides, 2)
-	want := observedMetric{Name: "spy_echo", Label: "Spy echo", Doc: "The share", Unit: "fraction", Value: new(0.5)}
+	want := finalMetric{Name: "spy_echo", Label: "Spy echo", Doc: "The share", Unit: "fraction", Value: new(0.5)}
 	for _, side := range sides {
 		recording, err := Recorder{}.Run(t.Context(), side)
 		require.NoError(t, err)
-		assert.Equal(t, []observedMetric{want}, recording.Observed)
+		assert.Equal(t, []finalMetric{want}, recording.Observed)
 		require.Len(t, recording.Curves, 1)
 		assert.Equal(t, "Spy echo", recording.Curves[0].Title)
 		assert.Equal(t, new(0.5), recording.Curves[0].Value[0])

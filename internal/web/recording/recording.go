@@ -38,8 +38,8 @@ type Recording struct {
 
 	Faults []simulatedFault `json:"fault_spans,omitempty"` // set only by Simulate
 
-	Observed []observedMetric `json:"observed,omitempty"` // set only by Simulate
-	Curves   []curve          `json:"curves,omitempty"`   // set only by Simulate
+	Observed []finalMetric `json:"observed,omitempty"` // set only by Simulate
+	Curves   []curve       `json:"curves,omitempty"`   // set only by Simulate
 
 	Packets    Packets    `json:"packets"`
 	Deliveries Deliveries `json:"deliveries"`
@@ -54,6 +54,8 @@ type Recording struct {
 	Members *Members `json:"members,omitempty"`
 	Overlay *overlay `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
 	States  *states  `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
+
+	Findings *findings `json:"findings,omitempty"` // nil unless a simulation has a membership
 
 	Estimates *estimates `json:"estimates,omitempty"` // nil unless a simulated protocol aggregates
 

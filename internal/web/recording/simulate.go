@@ -77,11 +77,14 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 		}
 	}
 
+	setup := design.Points[0].Setup
+	setup.Request.Listings = setup.Protocol.Membership().FullView
+
 	recording, result, err := recordTrace(ctx, design)
 	if err != nil {
 		return nil, err
 	}
-	recording.Observed = observedMetrics(design.Points[0].Setup.Request, &result.Result)
+	recording.Observed = observedMetrics(setup.Request, &result.Result)
 
 	series := result.Series
 	if recording.IsCut && len(charted) > 0 {
@@ -93,7 +96,11 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 
 	notes := design.Notes
 	if !recording.IsCut { // a run that was cut has no results
-		notes = report.NotesOfFirstRun(design, result)
+		first := report.NewFirstRun(design, result)
+		notes = first.Notes()
+		if err := recording.setFindings(first, result, setup); err != nil {
+			return nil, err
+		}
 	}
 	recording.AddDesignNotes(notes)
 	recording.noteOmissions(design)

@@ -33,12 +33,13 @@ export function stateColor(state, theme) {
  * @returns {void}
  */
 export function paintOpinions(c, view) {
-  const { members, detection, showsDetection } = view.recording;
+  const { members, detection, showsDetection, findings, crashes } = view.recording;
   if (detection && !showsDetection) {
     return;
   }
   const accusers = members.accusers();
-  const hasRoom = view.radius >= (detection?.subjects.length <= 2 ? minRadius.few : minRadius.many);
+  const accused = findings.timeline?.rows?.length ?? crashes.size;
+  const hasRoom = view.radius >= (detection && accused <= 2 ? minRadius.few : minRadius.many);
   if (view.hasLabels && hasRoom) {
     accusers.forEach((node) => paintBadge(c, view, node));
   } else if (accusers.length > maxUnlayered && 'drawImage' in c) {

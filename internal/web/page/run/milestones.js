@@ -1,6 +1,6 @@
 // @ts-check
-// The moments of a run that the time bar names: faults, the steps of their detection, full coverage, and
-// the convergence of estimates.
+// The moments of a run that the time bar names: faults, the steps of their detection, false deaths, full coverage,
+// and the convergence of estimates.
 
 /**
  * @typedef {object} Milestone
@@ -16,6 +16,8 @@
  */
 
 /** @typedef {import('./judged.js').JudgedRecording & {partitions?: {from: number, to?: number}[]}} AnyRecording */
+
+const maxDeaths = 20; // that get a mark; the timeline has the others
 
 const faultLabels = { // of the beginning and of the end
   crash: ['Crash', 'Restart'],
@@ -69,27 +71,61 @@ export function milestones({ recording, all }) {
   list.push({ at: all, label: 'All reached', kind: 'spread', rank: isAlone ? 1 : 5 });
   list.push({ at: recording.estimates?.convergedAt, label: 'All within 1%', kind: 'spread', rank: 1 });
   if (recording.showsDetection) {
-    list.push(...detectionMilestones(recording.detection));
+    const { detection } = recording;
+    list.push(...crashMilestones(detection), ...deathMilestones(recording), ...leadMilestones(detection));
   }
   return list.filter(({ at }) => Number.isFinite(at)).sort((a, b) => a.at - b.at);
 }
 
 /**
  * @param {import('./detection.js').Detection} detection
- * @returns {Milestone[]} those that did not happen have no finite time
+ * @returns {Milestone[]} the steps by which the nodes learn of crashes; those that did not happen have no time
  */
-function detectionMilestones({ main, lead, probing, recording: { ids } }) {
-  /** @typedef {'suspected' | 'declared' | 'knownToAll' | 'refuted'} Step */
-  const first = (/** @type {Step} */ step) => main.reduce((t, each) => Math.min(t, each[step] ?? Infinity), Infinity);
-  const last = (/** @type {Step} */ step) => main.reduce((t, each) => Math.max(t, each[step] ?? Infinity), -Infinity);
-  // A suspect refutes. A node that restarts, or whose heartbeat rises again, is just found to be alive.
-  const isRefuted = main.some(({ crashed, suspected }) => crashed === undefined && suspected >= 0);
+function crashMilestones(detection) {
+  const news = detection.opinions.filter(({ state, member, at }) => state !== 'alive' && detection.isDown(member, at));
+  const unanimous = news.filter(({ gone, member, at }) => gone === detection.observers(member, at));
+  const knownTimes = [...Map.groupBy(unanimous, ({ member }) => member).values()].map(([first]) => first.at);
+  const areAllKnown = knownTimes.length === detection.recording.crashes.size;
   return [
-    { at: first('suspected'), label: 'Suspected', kind: 'suspect', rank: 3 },
-    { at: first('declared'), label: 'Declared dead', kind: 'dead', rank: 1 },
-    { at: last('knownToAll'), label: 'Known to all', kind: 'dead', rank: 4 },
-    { at: lead?.refuted ?? first('refuted'), label: isRefuted ? 'Refuted' : 'Alive again', kind: 'repair', rank: 3 },
-    { at: probing?.steps.find(({ kind }) => kind === 'answered')?.at, kind: 'repair', rank: 1,
-      label: `Answer through ${ids[probing?.helper]}` },
+    { at: news.find(({ state }) => state === 'suspect')?.at, label: 'Suspected', kind: 'suspect', rank: 3 },
+    { at: news.find(({ state }) => state !== 'suspect')?.at, label: 'Declared dead', kind: 'dead', rank: 1 },
+    { at: areAllKnown ? knownTimes.at(-1) : undefined, label: 'Known to all', kind: 'dead', rank: 4 },
   ];
+}
+
+/**
+ * @param {import('./recording.js').Recording} recording
+ * @returns {Milestone[]} the deaths of live members that the verdict counts
+ */
+function deathMilestones({ findings, ids }) {
+  const deaths = findings.timeline?.deaths ?? [];
+  return deaths.slice(0, maxDeaths).map(({ node, at }, i) => (
+    { at, label: `Node ${ids[node]} dead`, kind: 'dead', rank: i === 0 ? -1 : 2 }
+  ));
+}
+
+/**
+ * @param {import('./detection.js').Detection} detection
+ * @returns {Milestone[]} the steps of the lead that have no other label; those that did not happen have no time
+ */
+function leadMilestones({ lead, probing, recording: { ids, findings } }) {
+  if (!lead) {
+    const answer = probing?.steps.find(({ kind }) => kind === 'answered');
+    return [{ at: answer?.at, label: `Answer through ${ids[probing?.helper]}`, kind: 'repair', rank: 1 }];
+  }
+
+  // A suspect refutes. A node that restarts, or whose heartbeat rises again, is just found to be alive.
+  const isMistake = lead.crashed === undefined;
+  const label = isMistake && lead.suspected >= 0 ? 'Refuted' : 'Alive again';
+  /** @type {Milestone[]} */
+  const list = [{ at: lead.refuted, label, kind: 'repair', rank: 3 }];
+
+  const member = `Node ${ids[lead.node]}`;
+  if (isMistake) {
+    list.push({ at: lead.suspected, label: `${member} suspected`, kind: 'suspect', rank: 3 });
+  }
+  if (isMistake && !findings.timeline?.deaths) {
+    list.push({ at: lead.declared, label: `${member} dead for a few`, kind: 'dead', rank: 1 });
+  }
+  return list;
 }

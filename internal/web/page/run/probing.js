@@ -24,18 +24,17 @@ import { ascending, countUntil } from '../base/search.js';
 
 /**
  * @param {Detection} detection
- * @returns {Probing | undefined} what led to the first suspicion; without any, the first that an answer through
+ * @returns {Probing | undefined} what led to the lead; without one, the first that an answer through
  *   another node has ended
  */
 export function findProbing(detection) {
-  const { lead, episodes, probes, timeout } = detection;
+  const { lead, probes, timeout } = detection;
   if (lead) {
     return probingUntil(detection, lead.accuser, lead.node, lead.noticed, lead.crashed);
   }
   const [probe] = probes.filter(({ request }) => request?.answered >= 0)
     .sort((a, b) => a.request.answered - b.request.answered);
-  const probing = probe && !episodes.some(({ noticed }) => noticed >= 0) &&
-    probingUntil(detection, probe.request.from, probe.to, probe.request.answered);
+  const probing = probe && probingUntil(detection, probe.request.from, probe.to, probe.request.answered);
   if (!probing) {
     return undefined;
   }

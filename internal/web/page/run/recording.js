@@ -5,6 +5,7 @@ import { withNamedColors } from '../base/value_colors.js';
 import { Audience } from './audience.js';
 import { Detection } from './detection.js';
 import { Estimates } from './estimates.js';
+import { withoutIgnoredMessage } from './findings.js';
 import { Members } from './members.js';
 import { sharePace } from './scenes.js';
 import { States } from './states.js';
@@ -43,8 +44,11 @@ export class Recording {
   newcomers = [];
   /** @type {number[]} the nodes on paths that a running network no longer has; they are absent all the time */
   removed = [];
+  /** @type {import('./findings.js').Findings} empty without a membership, and for real processes */
+  findings = {};
 
-  constructor(data) {
+  constructor(received) {
+    const data = withoutIgnoredMessage(received);
     Object.assign(this, withoutNulls(data));
     this.n = data.ids.length;
     // Old messages that come late are there from the start.
@@ -123,6 +127,12 @@ export class Recording {
       this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
     }
     sharePace([this]);
+  }
+
+  /** @returns {boolean} whether the findings deserve space, which they do not beside messages if nothing fails */
+  get showsFindings() {
+    const hasFailure = Number.isFinite(this.detection?.firstFailure);
+    return Boolean(this.findings.verdict) || this.showsDetection && (this.messages.length === 0 || hasFailure);
   }
 
   /** @returns {number} when the last unused part arrives, so that a run shows the nodes that never get enough */

@@ -1,6 +1,6 @@
 // @ts-check
 // How fast a run with a failure detector plays. Probes take milliseconds and timeouts take seconds, so each step
-// of the first detection gets a least time to play, and the waits between the steps pass quickly.
+// of the lead gets a least time to play, and the waits between the steps pass quickly.
 import { ascending } from '../base/search.js';
 import { PiecewisePace } from './pace.js';
 
@@ -70,7 +70,7 @@ function detectionScenes({ lead, probing, flight }) {
     [lead.suspected, lead.lastSuspected, 3],
     [lead.crashed, lead.noticed, probing ? 0 : 8],
     [lead.declared, lead.declared + flight / 2, 1.2],
-    [lead.declared, lead.knownToAll ?? lead.lastDeclared, 3.5],
+    [lead.declared, lead.lastDeclared, 3.5],
     [lead.refuted, lead.cleared, 3],
   ];
 }

@@ -21,31 +21,45 @@ export function memberHeadline({ recording }, t) {
   if (members.only_views) {
     return describeViews(recording, t);
   }
-  const begun = detection.main.filter((episode) => (episode.crashed ?? episode.noticed) <= t);
+
+  const verdict = t >= recording.end && describeVerdict(recording);
+  if (verdict) {
+    return verdict;
+  }
+
+  const hasBegun = detection.firstFailure <= t;
   const isProbing = t >= detection.probing?.steps[0].at && t < detection.probing.end;
   // The final coverage stays for a moment.
   const hasSpread = () => t > spreadEnd && t >= pace.after(spreadEnd, 1);
   const paused = detection.paused(t);
-  const hasFailure = begun.length > 0 || isProbing || paused.length > 0 && detection.lead;
+  const hasFailure = hasBegun || isProbing || paused.length > 0 && detection.lead;
   if (messages.length > 0 && !(hasSpread() && hasFailure)) {
     return undefined;
   }
-  members.go(t);
-  const open = begun.filter(({ node }) => members.markOf(node) || detection.isDown(node, t));
-  const nodes = [...new Set(open.map(({ node }) => node))];
   if (isProbing) {
     return { figure: 'Probe', text: describeProbing(recording, t) };
   }
-  const falselyDead = detection.episodes.filter(({ node, crashed, declared, cleared }) =>
-    crashed === undefined && declared <= t && !(cleared <= t) && !detection.isDown(node, t));
+
+  members.go(t);
+  const accused = [...recording.ids.keys()].filter((node) => members.markOf(node));
+  const falselyDead = accused.filter((node) => members.counts[node].dead > 0 && !detection.isDown(node, t));
   if (falselyDead.length === 1) { // a false positive matters more than a correct detection
-    return describeOne(recording, falselyDead[0].node, t);
+    return describeOne(recording, falselyDead[0], t);
   }
-  if (nodes.length === 0 && paused.length === 1) {
-    return describeOne(recording, paused[0], t);
+
+  const failed = [...new Set([...recording.crashed(t), ...accused])];
+  if (failed.length > 0) {
+    return describeFailed(recording, failed, t);
   }
-  const accused = nodes.length > 0 ? nodes : [...recording.ids.keys()].filter((node) => members.markOf(node));
-  return accused.length > 0 ? describeFailed(recording, accused, t) : describeCalm(recording, begun.length > 0, t);
+  return paused.length === 1 ? describeOne(recording, paused[0], t) : describeCalm(recording, hasBegun, t);
+}
+
+/**
+ * @param {Recording} recording
+ * @returns {Headline | undefined} the first sentence of the verdict, if the pool has declared a live member dead
+ */
+function describeVerdict({ findings: { verdict, timeline } }) {
+  return verdict && timeline?.deaths && { figure: 'Verdict', text: verdict[0] };
 }
 
 /**
@@ -70,16 +84,14 @@ function describeViews({ ids, members, detection }, t) {
  * @param {number} t
  * @returns {Headline}
  */
-function describeCalm({ detection }, hasRecovered, t) {
-  const { falsePositives, falseSuspicions, indirectAnswers } = detection;
-  const [positives, suspicions, answers] = [falsePositives, falseSuspicions, indirectAnswers]
-    .map((times) => countUntil(times, t));
-  if (positives + suspicions > 0) {
-    const [count, mistake, state] = positives > 0 ? [positives, 'positive', 'considered dead']
-      : [suspicions, 'suspicion', 'suspected'];
-    const text = `${mistake}${count > 1 ? 's' : ''} so far; now no node is ${state}`;
-    return { figure: `${number(count)} false`, text };
+function describeCalm({ detection, findings, end }, hasRecovered, t) {
+  const suspicions = findings.false_suspicions;
+  if (t >= end && suspicions > 0) {
+    const text = `${suspicions === 1 ? 'suspicion' : 'suspicions'} in this run; now no node is suspected`;
+    return { figure: `${number(suspicions)} false`, text };
   }
+
+  const answers = countUntil(detection.indirectAnswers, t);
   if (answers > 0 && !hasRecovered) {
     return { figure: '0 false', text: `suspicions, although ${amount(answers, 'direct probe')} failed` };
   }

@@ -1,7 +1,6 @@
 // @ts-check
 // The table of metrics, with a column for each side.
 import { element } from '../base/dom.js';
-import { countUntil } from '../base/search.js';
 import { amount, number, setText } from '../base/words.js';
 import { kinds } from '../run/recording.js';
 import { observedMetrics, observedValue, writeObserved } from './observed.js';
@@ -12,6 +11,7 @@ import { observedMetrics, observedValue, writeObserved } from './observed.js';
 /**
  * @typedef {object} Row
  * @property {string} label
+ * @property {string} [name] of the metric on the command line
  * @property {string} explanation
  * @property {(recording: Recording) => unknown} applies whether a run has the metric
  * @property {(side: Side) => string} value at the moment that the side shows
@@ -29,11 +29,6 @@ const has = {
   controlPackets: ({ messages, judged, hasKeys, packets }) =>
     messages.length > 0 && !judged && !hasKeys && packets.kind.includes(kinds.control),
   copies: (recording) => has.controlPackets(recording) || recording.packets.part,
-  detector: ({ showsDetection, members, detection, messages }) =>
-    showsDetection && !members.only_views && (messages.length === 0 || detection.episodes.length > 0),
-  crash: ({ showsDetection, members, crashes }) => showsDetection && !members.only_views && crashes.size > 0,
-  suspects: (recording) => has.detector(recording) &&
-    (recording.members.probes || recording.detection.episodes.some(({ suspected }) => suspected >= 0)),
 };
 
 /** @type {Row[]} */
@@ -61,26 +56,6 @@ const rows = [{
   label: 'Duplicates', applies: has.messages, value: ({ now }) => copies(now.duplicates), countsParts: true,
   explanation: 'Copies that arrived at a node that already had the message. Each part that does not help to rebuild ' +
     'the message counts as a fraction of a copy',
-}, {
-  label: 'Time to suspect', applies: (recording) => has.crash(recording) && has.suspects(recording),
-  value: (side) => delay(side, 'noticed'),
-  explanation: 'From a crash until the first node suspects the crashed node; the mean of all crashes (detect_first)',
-}, {
-  label: 'Time to detect', applies: has.crash, value: (side) => delay(side, 'declared'),
-  explanation: 'From a crash until the first node declares the crashed node dead; the mean of all crashes ' +
-    '(detect_dead)',
-}, {
-  label: 'Last detection', applies: has.crash, value: (side) => delay(side, 'lastDeclared'),
-  explanation: 'From a crash until the last node declares the crashed node dead; the mean of all crashes ' +
-    '(detect_last)',
-}, {
-  label: 'False suspicions', applies: has.suspects,
-  value: ({ recording, t }) => number(countUntil(recording.detection.falseSuspicions, t)),
-  explanation: 'How often a node suspected a live node on its own evidence (false_suspicions)',
-}, {
-  label: 'False positives', applies: has.detector,
-  value: ({ recording, t }) => number(countUntil(recording.detection.falsePositives, t)),
-  explanation: 'How often a node declared a live node dead on its own evidence (false_positives)',
 }];
 
 export class MetricsTable {
@@ -105,22 +80,56 @@ export class MetricsTable {
    */
   show(sides) {
     const heads = sides.map(({ data: { title } }) =>
-      element('th', { className: 'side', scope: 'col', title }, element('span', {}, title)));
+      element('th', { className: 'side', scope: 'col', title }, element('span', {}, ...withBreaks(title))));
     this.table.tHead.replaceChildren(element('tr', {}, element('td'), ...heads));
     this.#cells = [];
     this.#sides = sides;
+
+    const [ofMoment, found, observed] = [rows, findingRows(sides), observedRows(sides)]
+      .map((group) => group.map((row) => this.#makeRow(row)));
+    if (found.length === 0) {
+      this.table.tBodies[0].replaceChildren(...ofMoment, ...observed);
+      return;
+    }
+
+    const isCut = sides.some(({ data }) => data.is_cut);
+    const ofRun = [...found, ...observed];
+    this.table.tBodies[0].replaceChildren(
+      this.#heading(isCut ? 'The recorded part of the run' : 'The whole run', ofRun), ...ofRun,
+      this.#heading('Until now', ofMoment), ...ofMoment);
+  }
+
+  /**
+   * @param {Row} row
+   * @returns {HTMLTableRowElement} it is hidden if it applies to no side
+   */
+  #makeRow(row) {
+    const sides = this.#sides;
+    const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
+    const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
+    const isShown = cells.some(applies);
+
     const hasControls = sides.some(({ recording }) => has.controlPackets(/** @type {Recording} */ (recording)));
-    this.table.tBodies[0].replaceChildren(...[...rows, ...observedRows(sides)].map((row) => {
-      const cells = sides.map((side) => ({ row, side, cell: element('td', {}, none) }));
-      const applies = (/** @type {{side: Side}} */ { side }) => row.applies(/** @type {Recording} */ (side.recording));
-      const isShown = cells.some(applies);
-      const isUnknown = (/** @type {{side: Side}} */ { side: { data } }) =>
-        data.is_real && (row.countsAll && hasControls || row.countsParts && data.deliveries.routes);
-      const known = cells.filter((cell) => !isUnknown(cell));
-      this.#cells.push(...known.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
-      const head = element('th', { scope: 'row', title: row.explanation }, row.label);
-      return element('tr', { hidden: !isShown }, head, ...cells.map(({ cell }) => cell));
-    }));
+    const isUnknown = (/** @type {{side: Side}} */ { side: { data } }) =>
+      data.is_real && (row.countsAll && hasControls || row.countsParts && data.deliveries.routes);
+    const known = cells.filter((cell) => !isUnknown(cell));
+    this.#cells.push(...known.filter((cell) => applies(cell) || isShown && hasValueAnyway(cell)));
+
+    const head = element('th', { scope: 'row', title: row.explanation }, row.label);
+    if (row.name) {
+      head.append(' ', element('code', {}, ...withBreaks(row.name)));
+    }
+    return element('tr', { hidden: !isShown }, head, ...cells.map(({ cell }) => cell));
+  }
+
+  /**
+   * @param {string} text
+   * @param {HTMLTableRowElement[]} group the rows that follow
+   * @returns {HTMLTableRowElement}
+   */
+  #heading(text, group) {
+    const cell = element('td', { colSpan: 1 + this.#sides.length }, text);
+    return element('tr', { className: 'heading', hidden: group.every(({ hidden }) => hidden) }, cell);
   }
 
   /** @returns {void} */
@@ -128,6 +137,30 @@ export class MetricsTable {
     this.#cells.forEach(({ row, side, cell }) => setText(cell, row.value(side)));
     setText(this.#remark, remarkOn(this.#sides));
   }
+}
+
+/**
+ * @param {string} text such as "mode=pushpull"
+ * @returns {(string | HTMLElement)[]} its pieces, between which a line may break
+ */
+function withBreaks(text) {
+  return text.split(/(?<=[=_/])/).flatMap((piece, i) => i === 0 ? [piece] : [element('wbr'), piece]);
+}
+
+/**
+ * @param {Side[]} sides
+ * @returns {Row[]} a row for each metric in the table that gossip simulate prints for some side
+ */
+function findingRows(sides) {
+  const shown = sides.filter(({ recording }) => recording.showsFindings);
+  const all = shown.flatMap(({ recording }) => recording.findings.metrics ?? []);
+  return [...Map.groupBy(all, ({ name }) => name)].map(([name, [{ label, doc }]]) => ({
+    label, name, explanation: doc, applies: () => true,
+    value: (side) => {
+      const { value = null, text, unit } = side.recording.findings.metrics?.find((each) => each.name === name) ?? {};
+      return value === null ? none : text ?? writeObserved(value, unit, side);
+    },
+  }));
 }
 
 /**
@@ -154,7 +187,6 @@ function remarkOn(sides) {
   const totals = recordings.map(({ packets }) => packets.kind.length);
   const goesOn = sides.some(({ t, now, data }, i) => t >= end && now.sent < totals[i] && !data.is_cut && !data.judged);
   return [
-    recordings.some(has.crash) && 'Detection times count from the crash.',
     goesOn && recordings.every(has.messages) && 'Nothing new arrives after this, but nodes go on sending. ' +
       `The whole run has ${totals.map(number).join(' and ')} packets.`,
   ].filter(Boolean).join(' ');
@@ -165,8 +197,7 @@ function remarkOn(sides) {
  * @returns {boolean}
  */
 function hasValueAnyway({ row, side: { recording } }) {
-  return row.applies === has.copies ? recording.messages.length > 0
-    : row.applies === has.detector && recording.showsDetection && !recording.members.only_views;
+  return row.applies === has.copies && recording.messages.length > 0;
 }
 
 /**
@@ -178,18 +209,4 @@ function longestPath({ now, t, recording }) {
     return amount(now.hops, 'hop');
   }
   return now.hops > 0 ? `at least ${amount(now.hops, 'hop')}` : 'unknown';
-}
-
-/**
- * @param {Side} side
- * @param {'noticed' | 'declared' | 'lastDeclared'} step
- * @returns {string} the mean time from a crash to that step
- */
-function delay(side, step) {
-  const { detection, round } = side.recording;
-  const mean = detection.meanDelay(step, side.t);
-  if (Number.isNaN(mean)) {
-    return none;
-  }
-  return round ? amount(Math.round(10 * mean / round) / 10, 'round') : side.time(mean);
 }

@@ -2,7 +2,7 @@
 // The metrics of a user's observers, which the server measures at the end of a simulation.
 
 /** @typedef {import('./side.js').Side} Side */
-/** @typedef {{name: string, label: string, doc: string, unit: string, value: number | null}} Observed */
+/** @typedef {import('../run/findings.js').FinalMetric} Observed */
 
 const digits = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 }).format;
 

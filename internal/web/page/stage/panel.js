@@ -1,12 +1,14 @@
-// The figures beside the picture: a table and curves.
+// The figures beside the picture: the verdict on an incident, a table, a timeline and curves.
 import { unitFor } from '../base/axis.js';
 import { maxHues, messageColor, themes } from '../base/colors.js';
+import { element } from '../base/dom.js';
 import { amount, number } from '../base/words.js';
 import { marksSpreaders } from '../picture/nodes.js';
 import { phiColors } from '../picture/opinions.js';
 import { Chart } from './charts.js';
 import { curveCharts } from './curves.js';
 import { MetricsTable } from './metrics.js';
+import { TimelineChart } from './timeline.js';
 import { markFuture } from './track.js';
 
 /** @typedef {import('./side.js').Side} Side */
@@ -15,13 +17,14 @@ import { markFuture } from './track.js';
 const points = 240; // of each curve
 
 export class Figures {
-  /** @type {Chart[]} */
+  /** @type {(Chart | TimelineChart)[]} */
   charts = [];
   hasTraffic = true; // there is a chart of the packets in flight
   /** @type {Chart | undefined} it follows the chosen node */
   #phiChart;
   #phiNode = -1;
   #range = { start: 0, end: 1 };
+  #verdict = element('section', { id: 'pool-verdict', className: 'card', ariaLabel: 'Verdict', hidden: true });
 
   /**
    * @param {HTMLElement} table with a head and a body
@@ -32,6 +35,7 @@ export class Figures {
     this.table = new MetricsTable(table);
     this.box = box;
     this.seek = seek;
+    box.parentElement.prepend(this.#verdict);
   }
 
   /**
@@ -42,10 +46,11 @@ export class Figures {
    */
   show(sides, { start, end }) {
     this.#range = { start, end };
+    this.#showVerdicts(sides);
     this.table.show(sides);
     [...this.charts, this.#phiChart].forEach((old) => old?.remove());
     [this.#phiChart, this.#phiNode] = [undefined, -1];
-    this.charts = [...this.#messageCharts(sides), ...this.#detectionCharts(sides), ...this.#curveCharts(sides)];
+    this.charts = [...this.#timelines(sides), ...this.#messageCharts(sides), ...this.#curveCharts(sides)];
   }
 
   /**
@@ -61,6 +66,20 @@ export class Figures {
       this.#phiChart?.remove();
       [this.#phiChart, this.#phiNode] = [node < 0 ? undefined : this.#drawPhi(sides, node), node];
     }
+  }
+
+  /**
+   * showVerdicts shows the sentences that gossip simulate prints below its table.
+   * @param {Side[]} sides
+   * @returns {void}
+   */
+  #showVerdicts(sides) {
+    const paragraphs = sides.map(({ recording: { findings: { verdict = [] } } }) => {
+      const [first = '', ...others] = verdict;
+      return element('p', { className: 'side', hidden: !first }, element('b', {}, first), ' ', others.join(' '));
+    });
+    this.#verdict.replaceChildren(...paragraphs);
+    this.#verdict.hidden = paragraphs.every(({ hidden }) => hidden);
   }
 
   /**
@@ -100,26 +119,13 @@ export class Figures {
 
   /**
    * @param {Side[]} sides
-   * @returns {Chart[]} how many nodes suspect the failed ones and consider them dead, if any does
+   * @returns {TimelineChart[]} one for each side that has a timeline, if some side has something to show in it
    */
-  #detectionCharts(sides) {
-    const detecting = sides.filter(({ recording }) => recording.showsDetection && recording.detection.lead);
-    const ids = new Set(detecting.flatMap(({ recording: { detection, ids: all } }) =>
-      detection.subjects.map((node) => all[node])));
-    const lines = detecting.flatMap((side) => {
-      const { detection } = side.recording;
-      const totals = detection.totals(this.#times(this.#range.end));
-      const { suspect, dead } = themes[side.view.theme];
-      const line = (name, color, field) => ({ ...styleOf(sides, side, name, color), isDashed: field === 'suspect',
-        value: (_, i) => totals[i][field] });
-      return [
-        ...detection.main.some(({ suspected }) => suspected >= 0) ? [line('suspect', suspect, 'suspect')] : [],
-        ...detection.main.some(({ declared }) => declared >= 0) ? [line('consider dead', dead, 'gone')] : [],
-      ];
-    });
-    const title = ids.size === 1 ? `Opinions about node ${[...ids][0]} (nodes)`
-      : `Opinions about ${amount(ids.size, 'node')}, added up`;
-    return lines.length > 0 ? [this.#chart(sides, title, lines, { ...counting('node'), hasKey: true })] : [];
+  #timelines(sides) {
+    const timed = sides.filter(({ recording }) => recording.findings.timeline);
+    const isWorthShowing = timed.some(({ recording }) => recording.showsFindings);
+    const options = { range: this.#range, isOfTwo: sides.length > 1, onseek: this.seek };
+    return isWorthShowing ? timed.map((side) => new TimelineChart(this.box, side, options)) : [];
   }
 
   /**
@@ -171,12 +177,12 @@ export class Figures {
 
 /**
  * @param {Side[]} sides
- * @returns {number} the node whose phi to show: the chosen one, or else the first that fails, or else any; or -1
+ * @returns {number} the node whose phi to show: the chosen one, or else the lead or a failed one, or else any; or -1
  */
 function phiSubject(sides) {
   const detections = sides.map(({ recording }) => recording.detection).filter((each) => each?.phi.size > 0);
-  const failing = detections.map(({ lead, subjects, recording }) =>
-    lead?.node ?? subjects[0] ?? recording.members.pauses[0]?.nodes[0]);
+  const failing = detections.map(({ lead, recording }) =>
+    lead?.node ?? recording.crashes.keys().next().value ?? recording.members.pauses[0]?.nodes[0]);
   const candidates = [sides[0].view.chosen, ...failing, ...detections.map(({ phi }) => phi.keys().next().value)];
   return candidates.find((node) => detections.some(({ phi }) => phi.has(node))) ?? -1;
 }

@@ -1,0 +1,55 @@
+// @ts-check
+// What the program has found out about a whole run with a membership; see findings.go. The page only shows it.
+
+/** @typedef {{from: number, to: number, is_open?: boolean}} Interval it is open if the run ends first */
+
+/**
+ * @typedef {object} FinalMetric
+ * @property {string} name
+ * @property {string} label
+ * @property {string} doc
+ * @property {string} unit
+ * @property {number | null} value
+ * @property {string} [text] the value as gossip simulate writes it
+ */
+
+/**
+ * @typedef {object} Timeline
+ * @property {string} title
+ * @property {string} [remark]
+ * @property {{grade: number, name: string}[]} legend
+ * @property {{label: string, intervals: Interval[]}[]} [faults]
+ * @property {{node: number, bars: (Interval & {grade: number})[]}[]} [rows]
+ * @property {{node: number, at: number}[]} [deaths] when the pool declared a live member dead
+ * @property {Interval & {node: number}} [lead] the worst accusation of the run
+ */
+
+/**
+ * @typedef {object} Findings
+ * @property {string[]} [verdict]
+ * @property {FinalMetric[]} [metrics]
+ * @property {Timeline} [timeline]
+ * @property {number} [false_suspicions]
+ * @property {boolean} [ignores_message]
+ */
+
+/**
+ * withoutIgnoredMessage removes the message of an incident if the program says nothing about it. Its colors and its
+ * charts would hide the incident.
+ * @param {any} data a recording as the server sends it
+ * @returns {any} the same, or a copy that is like a run without messages
+ */
+export function withoutIgnoredMessage(data) {
+  if (!data.findings?.ignores_message) {
+    return data;
+  }
+
+  const copy = {
+    ...data,
+    messages: [],
+    packets: { from: [], to: [], start: [], end: [], kind: [], message: [] },
+    deliveries: { node: [], from: [], at: [], hop: [], message: [] },
+  };
+  ['texts', 'overlay', 'protocol_states'].forEach((name) => delete copy[name]);
+  return copy;
+}

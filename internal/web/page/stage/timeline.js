@@ -1,0 +1,132 @@
+// @ts-check
+// The timeline that gossip simulate --plot draws: a row for each member that was suspected, dead or really down.
+import { ticks, tickText, unitFor } from '../base/axis.js';
+import { themes } from '../base/colors.js';
+import { element } from '../base/dom.js';
+import { nodeText } from '../base/words.js';
+
+/** @typedef {import('./side.js').Side} Side */
+/** @typedef {import('../run/findings.js').Interval} Interval */
+/** @typedef {import('../run/findings.js').Timeline} Timeline */
+/** @typedef {{start: number, end: number}} Range */
+
+const gradeClasses = ['', 'down', 'suspected', 'dead-for-few', 'dead-for-pool']; // by render.Grade
+const maxTicks = 4;
+
+export class TimelineChart {
+  /** @type {Side} */
+  #side;
+  /** @type {Range} */
+  #range;
+
+  /**
+   * @param {HTMLElement} box to which the chart is added
+   * @param {Side} side whose recording has a timeline
+   * @param {object} options
+   * @param {Range} options.range of the playback
+   * @param {boolean} options.isOfTwo whether the chart must name its side
+   * @param {(t: number) => void} [options.onseek] gets the time that the user clicks
+   */
+  constructor(box, side, { range, isOfTwo, onseek }) {
+    this.#side = side;
+    this.#range = range;
+    const { title, remark = '', legend, faults = [], rows = [] } = side.recording.findings.timeline;
+
+    const area = element('div', { className: 'area seeks' });
+    area.onclick = ({ offsetX }) => onseek?.(range.start + (range.end - range.start) * offsetX / area.clientWidth);
+    const lanes = element('div', { className: 'lanes' },
+      ...faults.map((fault) => this.#faultLane(fault)),
+      ...rows.map((row) => this.#memberLane(row)),
+      area);
+    const key = element('ul', { className: 'key' },
+      ...legend.map(({ grade, name }) =>
+        element('li', {}, element('span', { className: `sample ${gradeClasses[grade]}` }, name))));
+
+    this.box = element('div', { className: 'chart timeline', role: 'img', ariaLabel: this.#describe() },
+      element('h2', {}, title),
+      ...isOfTwo ? [element('p', { className: 'title' }, side.data.title)] : [],
+      ...rows.length > 0 ? [key, lanes, this.#axis()] : [],
+      element('p', { className: 'hint' }, remark));
+
+    const { suspect, dead } = themes[side.view.theme];
+    this.box.style.setProperty('--color', side.color);
+    this.box.style.setProperty('--suspect', suspect);
+    this.box.style.setProperty('--dead', dead);
+    this.box.style.setProperty('--digits', `${String(side.recording.ids[rows.at(-1)?.node] ?? '').length}`);
+    box.append(this.box);
+  }
+
+  /** @returns {void} */
+  remove() {
+    this.box.remove();
+  }
+
+  /** @returns {string} the text alternative, which has the worst state of each member */
+  #describe() {
+    const { recording } = this.#side;
+    const { title, remark = '', legend, rows = [] } = recording.findings.timeline;
+    const members = rows.map(({ node, bars }) => {
+      const worst = bars.reduce((most, { grade }) => Math.max(most, grade), 0);
+      const { name } = legend.find(({ grade }) => grade === worst);
+      return `Node ${nodeText(recording, node)}: ${name}.`;
+    });
+    return [`${title}.`, ...members, remark].join(' ').trim();
+  }
+
+  /**
+   * @param {Timeline['faults'][0]} fault
+   * @returns {HTMLElement}
+   */
+  #faultLane({ label, intervals }) {
+    const bars = intervals.map((interval) => this.#bar(interval, ''));
+    return element('div', { className: 'fault' },
+      element('span', {}, label),
+      element('div', { className: 'bars' }, ...bars));
+  }
+
+  /**
+   * @param {Timeline['rows'][0]} row
+   * @returns {HTMLElement}
+   */
+  #memberLane({ node, bars }) {
+    const { recording } = this.#side;
+    const drawn = bars.map((bar) => this.#bar(bar, gradeClasses[bar.grade]));
+    return element('div', { className: 'member' },
+      element('span', { title: `Node ${nodeText(recording, node)}` }, `${recording.ids[node]}`),
+      element('div', { className: 'bars' }, ...drawn));
+  }
+
+  /**
+   * @param {Interval} interval
+   * @param {string} className
+   * @returns {HTMLElement}
+   */
+  #bar({ from, to }, className) {
+    const bar = element('i', { className });
+    bar.style.left = `${this.#percent(from)}%`;
+    bar.style.width = `${this.#percent(to) - this.#percent(from)}%`;
+    return bar;
+  }
+
+  /** @returns {HTMLElement} */
+  #axis() {
+    const { start, end } = this.#range;
+    const unit = unitFor(this.#side.recording, end);
+    const values = ticks(start / unit.length, end / unit.length, maxTicks, unit.name === 'rounds');
+    const labels = values.map((value) => {
+      const label = element('span', {}, tickText(value, unit));
+      label.style.left = `${this.#percent(value * unit.length)}%`;
+      return label;
+    });
+    return element('div', { className: 'axis' }, ...labels);
+  }
+
+  /**
+   * @param {number} t
+   * @returns {number} its position on the time axis
+   */
+  #percent(t) {
+    const { start, end } = this.#range;
+    return 100 * Math.min(1, Math.max(0, (t - start) / (end - start)));
+  }
+}

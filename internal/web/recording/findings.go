@@ -1,0 +1,164 @@
+package recording
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	"gossip/internal/model/measure"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/render"
+	"gossip/internal/study/report"
+	"gossip/internal/study/scenario"
+)
+
+// findings are the results of a whole run with a membership, as gossip simulate reports them. A trace file and a run
+// that is cut have only those of traceMeter.
+type findings struct {
+	Verdict  []string      `json:"verdict,omitempty"`  // the sentences on who believed that live members were dead
+	Metrics  []finalMetric `json:"metrics,omitempty"`  // the rows of the table, without the metrics of observers
+	Timeline *timeline     `json:"timeline,omitempty"` // nil unless each node lists all members
+
+	// FalseSuspicions is the metric false_suspicions, which the caption has even if the table lacks it.
+	FalseSuspicions float64 `json:"false_suspicions"`
+
+	// IgnoresMessage says that the run has a message only by default, and that the page leaves it out.
+	IgnoresMessage bool `json:"ignores_message,omitempty"`
+}
+
+// timeline is what gossip simulate --plot draws for a single run; see report.MemberTimeline.
+type timeline struct {
+	Title  string      `json:"title"`
+	Remark string      `json:"remark,omitempty"`
+	Legend []gradeName `json:"legend"`
+	Faults []faultBand `json:"faults,omitempty"`
+	Rows   []memberRow `json:"rows,omitempty"`
+
+	Deaths []poolDeath `json:"deaths,omitempty"` // those that pool_deaths counts
+	Lead   *accusation `json:"lead,omitempty"`   // the one that the page follows; nil if no member was accused
+}
+
+type gradeName struct {
+	Grade render.Grade `json:"grade"`
+	Name  string       `json:"name"`
+}
+
+type faultBand struct {
+	Label     string     `json:"label"`
+	Intervals []interval `json:"intervals"`
+}
+
+type memberRow struct {
+	Node int   `json:"node"`
+	Bars []bar `json:"bars"`
+}
+
+type bar struct {
+	Grade render.Grade `json:"grade"`
+	interval
+}
+
+// accusation is a time in which some node suspects a member or lists it as dead.
+type accusation struct {
+	Node int `json:"node"`
+	interval
+}
+
+type interval struct {
+	From   int64 `json:"from"`
+	To     int64 `json:"to"`
+	IsOpen bool  `json:"is_open,omitempty"` // the run ends before the interval does
+}
+
+type poolDeath struct {
+	Node int   `json:"node"`
+	At   int64 `json:"at"`
+}
+
+// setFindings replaces the findings of the trace with those of the report. It does nothing for a static network.
+func (r *Recording) setFindings(first report.FirstRun, run experiment.Run, setup *scenario.Setup) error {
+	if r.Members == nil {
+		return nil
+	}
+
+	f := &findings{Verdict: first.Verdict(), IgnoresMessage: first.IgnoresMessage()}
+	f.FalseSuspicions, _ = run.Value("false_suspicions")
+	for _, row := range first.Table() {
+		if !row.Metric.IsObserved() {
+			metric := newFinding(row.Metric, &run.Result)
+			metric.Text = row.Text
+			f.Metrics = append(f.Metrics, metric)
+		}
+	}
+
+	if r.Members.FullView {
+		members, bands, err := first.Timeline()
+		if err != nil {
+			return err
+		}
+		f.Timeline = newTimeline(members, bands, run.PoolDeaths, resultClock{roundOf(setup)})
+	}
+
+	if f.IgnoresMessage {
+		r.AddNotes("the default message is not shown, because the run is about the membership; " +
+			"set the number of messages to see it")
+	}
+	r.Findings = f
+	return nil
+}
+
+func newFinding(m measure.Metric, result *measure.Result) finalMetric {
+	return newFinalMetric(m, report.MetricLabel(m), m.Definition, result)
+}
+
+// newTimeline converts the node IDs and the times of a timeline to those of a recording.
+func newTimeline(members report.MemberTimeline, bands []render.Band, deaths []measure.PoolDeath,
+	clock resultClock) *timeline {
+	t := &timeline{Title: report.TimelineTitle, Remark: members.Remark}
+
+	for _, band := range bands {
+		added := faultBand{Label: band.Label}
+		for _, times := range band.Intervals {
+			added.Intervals = append(added.Intervals, clock.interval(times[0], times[1], false))
+		}
+		t.Faults = append(t.Faults, added)
+	}
+
+	var allBars []render.Bar
+	for _, member := range members.Members {
+		row := memberRow{Node: member.Node - 1}
+		for _, b := range member.Bars {
+			row.Bars = append(row.Bars, bar{b.Grade, clock.interval(b.From, b.Until, b.IsOpen)})
+		}
+		t.Rows = append(t.Rows, row)
+		allBars = append(allBars, member.Bars...)
+	}
+	for _, entry := range report.TimelineLegend(allBars) {
+		t.Legend = append(t.Legend, gradeName{entry.Grade, entry.Name})
+	}
+
+	for _, death := range deaths {
+		t.Deaths = append(t.Deaths, poolDeath{Node: death.Node - 1, At: clock.time(death.At)})
+	}
+	if lead := members.Lead; lead.Node != 0 {
+		t.Lead = &accusation{lead.Node - 1, clock.interval(lead.From, lead.Until, lead.IsOpen)}
+	}
+	return t
+}
+
+// resultClock converts the times of a measure.Result, which are in seconds or in rounds, to those of a recording.
+type resultClock struct {
+	round time.Duration // 0 if the run has no rounds
+}
+
+// unit returns the unit of the times in the result.
+func (c resultClock) unit() time.Duration { return cmp.Or(c.round, time.Second) }
+
+func (c resultClock) time(inUnits float64) int64 {
+	at := time.Duration(math.Round(inUnits * float64(c.unit())))
+	return recordingTime(at, c.round)
+}
+
+func (c resultClock) interval(from, until float64, isOpen bool) interval {
+	return interval{From: c.time(from), To: c.time(until), IsOpen: isOpen}
+}
