@@ -63,8 +63,20 @@ func compareWithTheCommand(p tab) {
 	results, err := report.Run(p.Context(), design, nil)
 	require.NoError(p, err)
 	metrics := results.Points[0].Metrics
-	assert.Contains(p, p.text("#remark"),
-		fmt.Sprintf("has %v packets", metrics["payload_messages"].Mean+metrics["control_messages"].Mean))
+	packets := metrics["payload_messages"].Mean + metrics["control_messages"].Mean
+	assert.Contains(p, p.text("#remark"), fmt.Sprintf("has %v packets", packets))
+
+	// All details play the remaining packets, also in the sequence diagram.
+	const arrows = "gossip.sides[0].diagram.layout.times.length"
+	p.press("d")
+	briefEnd, briefRows := value[float64](p, "gossip.player.end"), value[int](p, arrows)
+	p.press("a" + kb.End)
+	assert.Equal(p, packets, value[float64](p, "gossip.sides[0].now.sent"))
+	assert.Empty(p, p.text("#remark"))
+	assert.Greater(p, value[int](p, arrows), briefRows)
+
+	p.press("a")
+	assert.Equal(p, briefEnd, value[float64](p, "gossip.player.t"))
 }
 
 func openRefusedSettings(p tab) {

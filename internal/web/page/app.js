@@ -14,7 +14,6 @@ import { showNetwork } from './live/network.js';
 import { shareLooks } from './picture/looks.js';
 import { Player } from './run/player.js';
 import { paceRepairs } from './run/repairs.js';
-import { sharePace } from './run/scenes.js';
 import { cssColor } from './stage/charts.js';
 import { choose, listen } from './stage/controls.js';
 import { History } from './stage/history.js';
@@ -232,11 +231,9 @@ async function show(recordings, at = 0) {
   });
   page.sides = sides;
   document.title = `gossip: ${sides.map((side) => `${side.data.title}, ${side.about}`).join(' | ')}`;
-  page.player.end = Math.max(...sides.map((side) => side.recording.end));
-  page.player.spreadEnd = Math.max(...sides.map((side) => side.recording.spreadEnd));
   paceRepairs(sides.map((side) => side.recording));
   const { start, judged } = sides[0].recording;
-  Object.assign(page.player, { start, pace: sharePace(sides.map((side) => side.recording)), t: at });
+  Object.assign(page.player, { start, t: at });
   root.classList.toggle('is-judged', Boolean(judged));
   if (judged) {
     showVerdict(sides[0], replay);
@@ -270,7 +267,9 @@ function restyle() {
     side.color = cssColor(i === 0 ? '--left' : '--right');
     side.view.theme = theme;
     side.chooseMarks(settings.has('details'), page.lessonText);
+    side.recording.playAllPackets(settings.has('details'));
   });
+  player.fitTo(sides.map((side) => side.recording));
   player.quietFrom = Math.max(...sides.map((side) => side.quietFrom));
   showLegend(page);
   showLegendOfNode(page);

@@ -1,4 +1,6 @@
 // The clock: one time, in µs of the run, for all that the page shows.
+import { sharePace } from './scenes.js';
+import { tailPace } from './tail.js';
 
 export const usualSeconds = 12;
 const quietSeconds = 1.5; // the most that the rest of a run takes in which the picture stays the same
@@ -10,6 +12,8 @@ export class Player {
   end = 1;
   /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace */
   pace;
+  /** @type {import('./pace.js').PiecewisePace | undefined} takes over from the other paces at its first time */
+  #tailPace;
   spreadEnd = 1; // messages take milliseconds and mending takes seconds, so each has its own pace
   quietFrom = Infinity; // when the picture changes for the last time
   seconds = usualSeconds; // that the spread takes to play, whatever it really took
@@ -19,6 +23,18 @@ export class Player {
 
   constructor(onframe) {
     this.onframe = onframe;
+  }
+
+  /**
+   * fitTo sets the end and the paces. Call it again when the end of a recording has changed.
+   * @param {import('./recording.js').Recording[]} recordings that play on this clock
+   * @returns {void}
+   */
+  fitTo(recordings) {
+    this.end = Math.max(...recordings.map(({ end }) => end));
+    this.spreadEnd = Math.max(...recordings.map(({ spreadEnd }) => spreadEnd));
+    this.pace = sharePace(recordings);
+    this.#tailPace = tailPace(recordings, this.pace?.times.at(-1) ?? this.spreadEnd);
   }
 
   // slowdown says how many times slower than the run the page plays it.
@@ -31,6 +47,9 @@ export class Player {
 
   /** @returns {import('./pace.js').PiecewisePace | undefined} none after its end, if the other side goes on */
   get #currentPace() {
+    if (this.t >= this.#tailPace?.times[0]) {
+      return this.#tailPace;
+    }
     const last = this.pace?.times.at(-1);
     return this.t < last || this.end <= last ? this.pace : undefined;
   }

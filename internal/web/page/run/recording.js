@@ -46,6 +46,8 @@ export class Recording {
   removed = [];
   /** @type {import('./findings.js').Findings} empty without a membership, and for real processes */
   findings = {};
+  /** @type {number | undefined} the end of the playback without all details */
+  #briefEnd;
 
   constructor(received) {
     const data = withoutIgnoredMessage(received);
@@ -127,6 +129,22 @@ export class Recording {
       this.end = Math.max(this.end, Math.min(this.runEnd, Math.round(1.03 * this.end))); // lets the last marks fade
     }
     sharePace([this]);
+  }
+
+  /**
+   * playAllPackets lets the run play until its last packet lands, or only as long as something new happens.
+   * @param {boolean} isWanted
+   * @returns {void}
+   */
+  playAllPackets(isWanted) {
+    this.#briefEnd ??= this.end;
+    const lastLanding = Math.min(this.runEnd, this.landings.at(-1) ?? 0);
+    this.end = isWanted ? Math.max(this.#briefEnd, lastLanding) : this.#briefEnd;
+  }
+
+  /** @returns {boolean} whether playAllPackets has made the playback longer */
+  get playsTail() {
+    return this.end > this.#briefEnd;
   }
 
   /** @returns {boolean} whether the findings deserve space, which they do not beside messages if nothing fails */

@@ -44,7 +44,7 @@ export class Diagram {
     if (!document.documentElement.matches('.with-diagram') || side.t === undefined || scroller.clientWidth === 0) {
       return;
     }
-    const key = `${side.view.chosen} ${lanesIn(scroller.clientWidth)}`;
+    const key = `${side.view.chosen} ${lanesIn(scroller.clientWidth)} ${side.recording.end}`;
     if (key !== this.#key) {
       this.layout = layOut(this.#recording, side.view.chosen, lanesIn(scroller.clientWidth));
       [this.#key, this.#followed] = [key, NaN];

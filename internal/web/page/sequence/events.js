@@ -10,7 +10,7 @@ import { bandsOf, notesOf } from './notes.js';
 
 const maxNamed = 8; // nodes in one line
 
-/** @type {WeakMap<Recording, {node: number, events: NodeEvent[]}>} those of the node that was asked for last */
+/** @type {WeakMap<Recording, {node: number, end: number, events: NodeEvent[]}>} those that were asked for last */
 const latest = new WeakMap();
 
 /**
@@ -19,10 +19,13 @@ const latest = new WeakMap();
  * @returns {NodeEvent[]} ascending by time
  */
 export function eventsOf(recording, node) {
-  if (latest.get(recording)?.node !== node) {
+  const { start, end } = recording;
+  const known = latest.get(recording);
+  if (known?.node !== node || known.end !== end) {
     const lines = Map.groupBy(linesOf(recording, node), ({ at }) => at);
-    const times = [...lines.keys()].filter((at) => recording.start <= at && at <= recording.end).sort(ascending);
-    latest.set(recording, { node, events: times.map((at) => ({ at, lines: lines.get(at).map(({ text }) => text) })) });
+    const times = [...lines.keys()].filter((at) => start <= at && at <= end).sort(ascending);
+    const events = times.map((at) => ({ at, lines: lines.get(at).map(({ text }) => text) }));
+    latest.set(recording, { node, end, events });
   }
   return latest.get(recording).events;
 }

@@ -186,10 +186,11 @@ function remarkOn(sides) {
   const end = Math.max(...recordings.map((recording) => recording.end));
   const totals = recordings.map(({ packets }) => packets.kind.length);
   const goesOn = sides.some(({ t, now, data }, i) => t >= end && now.sent < totals[i] && !data.is_cut && !data.judged);
-  return [
-    goesOn && recordings.every(has.messages) && 'Nothing new arrives after this, but nodes go on sending. ' +
-      `The whole run has ${totals.map(number).join(' and ')} packets.`,
-  ].filter(Boolean).join(' ');
+  if (!goesOn || !recordings.every(has.messages)) {
+    return '';
+  }
+  return 'Nothing new arrives after this, but nodes go on sending. ' +
+    `The whole run has ${totals.map(number).join(' and ')} packets; "All details" plays them all.`;
 }
 
 /**
