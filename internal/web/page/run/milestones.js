@@ -1,6 +1,7 @@
 // @ts-check
 // The moments of a run that the time bar names: faults, the steps of their detection, false deaths, full coverage,
 // and the convergence of estimates.
+import { number } from '../base/words.js';
 
 /**
  * @typedef {object} Milestone
@@ -17,7 +18,7 @@
 
 /** @typedef {import('./judged.js').JudgedRecording & {partitions?: {from: number, to?: number}[]}} AnyRecording */
 
-const maxDeaths = 20; // that get a mark; the timeline has the others
+const maxDeaths = 5; // with more, only the first has a label; the timeline has the others
 
 const faultLabels = { // of the beginning and of the end
   crash: ['Crash', 'Restart'],
@@ -99,7 +100,10 @@ function crashMilestones(detection) {
  */
 function deathMilestones({ findings, ids }) {
   const deaths = findings.timeline?.deaths ?? [];
-  return deaths.slice(0, maxDeaths).map(({ node, at }, i) => (
+  if (deaths.length > maxDeaths) {
+    return [{ at: deaths[0].at, label: `First of ${number(deaths.length)} deaths`, kind: 'dead', rank: -1 }];
+  }
+  return deaths.map(({ node, at }, i) => (
     { at, label: `Node ${ids[node]} dead`, kind: 'dead', rank: i === 0 ? -1 : 2 }
   ));
 }

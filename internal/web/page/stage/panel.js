@@ -12,7 +12,7 @@ import { TimelineChart } from './timeline.js';
 import { markFuture } from './track.js';
 
 /** @typedef {import('./side.js').Side} Side */
-/** @typedef {import('./charts.js').Line & {value: (t: number, index: number) => number | null}} Curve */
+/** @typedef {import('./charts.js').Line & {value: (t: number) => number | null}} Curve */
 
 const points = 240; // of each curve
 
