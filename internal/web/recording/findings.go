@@ -100,8 +100,8 @@ func (r *Recording) setFindings(first report.FirstRun, run experiment.Run, setup
 	}
 
 	if f.IgnoresMessage {
-		r.AddNotes("the default message is not shown, because the run is about the membership; " +
-			"set the number of messages to see it")
+		r.AddNotes("the default message is not drawn, because the run is about the membership; " +
+			`to see it, set messages to 1 in "All settings"`)
 	}
 	r.Findings = f
 	return nil

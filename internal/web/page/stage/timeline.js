@@ -11,7 +11,8 @@ import { nodeText } from '../base/words.js';
 /** @typedef {{start: number, end: number}} Range */
 
 const gradeClasses = ['', 'down', 'suspected', 'dead-for-few', 'dead-for-pool']; // by render.Grade
-const maxTicks = 4;
+const maxTicks = { usual: 4, inRounds: 2.5 };
+const nearEnd = 90; // percent of the axis; a centered label would be cut off from there on
 
 export class TimelineChart {
   /** @type {Side} */
@@ -112,10 +113,13 @@ export class TimelineChart {
   #axis() {
     const { start, end } = this.#range;
     const unit = unitFor(this.#side.recording, end);
-    const values = ticks(start / unit.length, end / unit.length, maxTicks, unit.name === 'rounds');
+    const isInRounds = unit.name === 'rounds';
+    const most = isInRounds ? maxTicks.inRounds : maxTicks.usual;
+    const values = ticks(start / unit.length, end / unit.length, most, isInRounds);
     const labels = values.map((value) => {
-      const label = element('span', {}, tickText(value, unit));
-      label.style.left = `${this.#percent(value * unit.length)}%`;
+      const position = this.#percent(value * unit.length);
+      const label = element('span', { className: position > nearEnd ? 'at-end' : '' }, tickText(value, unit));
+      label.style.left = `${position}%`;
       return label;
     });
     return element('div', { className: 'axis' }, ...labels);
