@@ -200,7 +200,7 @@ func restOnAFalseSuspicion(p tab) {
 	captions := strings.ReplaceAll(strings.Join(shownTexts(p, "figcaption"), " | "), "\u00a0", " ")
 	assert.Regexp(p, `11 of 11 other nodes suspect node 7, which is alive +\| .*0 falsesuspicions, although \d`,
 		captions)
-	assert.Equal(p, []string{"Links down at 0.0 ms", "Suspected at 1.55 s", "Refuted at 2.14 s"},
+	assert.Equal(p, []string{"Links down at 0.0 ms", "Node 7 suspected at 1.55 s", "Refuted at 2.14 s"},
 		shownTexts(p, ".side-row:first-child li"), "both are about node 7")
 	p.press(kb.End)
 	assert.Equal(p, "6 false", p.text(".coverage"))

@@ -123,7 +123,7 @@ func replayAJudgedCrash(p tab) {
 	p.open("show=replay")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
-	assert.Regexp(p, "Longest path1 hop.*Duplicates1($|[A-Z])", p.text("#numbers"))
+	assert.Regexp(p, `Longest path1 hop.*Duplicates1\s*$`, p.text("#numbers"))
 	assert.Equal(p, "• got the value at 7.100s from n0 after 1 hop: n0 → n1\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }
