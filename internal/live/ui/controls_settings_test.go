@@ -50,7 +50,7 @@ func TestLongThePanelDoesNotLagBehindThePicture(t *testing.T) {
 	assert.Contains(t, panel, "gossip simulate random 3 -n 16")
 
 	p.open("show=systems&preset=consul-lan")
-	assert.Equal(t, []string{"/run", "/commands", "/map"}, value[[]string](p, "requests"))
+	assert.Equal(t, []string{"/run", "/commands"}, value[[]string](p, "requests"))
 	assert.Contains(t, p.text("#command"), "gossip simulate --preset consul-lan -n 16")
 }
 
