@@ -22,11 +22,12 @@ const (
 // testCharts reads values from the charts.
 func testCharts(t *testing.T, ctx context.Context) {
 	for name, test := range map[string]func(tab){
-		"with the mouse":       pointAtCharts,
-		"with a finger":        touchAChart,
-		"only with the answer": readALessonsChart,
-		"of many seeds":        readTheChartsOfManySeeds,
-		"ticks":                labelTheTimeAxis,
+		"with the mouse":        pointAtCharts,
+		"with a finger":         touchAChart,
+		"only with the answer":  readALessonsChart,
+		"of many seeds":         readTheChartsOfManySeeds,
+		"a band without height": seeAgreedEstimates,
+		"ticks":                 labelTheTimeAxis,
 	} {
 		t.Run(name, func(t *testing.T) {
 			test(newTab(t, ctx, Options{}))
@@ -130,6 +131,25 @@ func readTheChartsOfManySeeds(p tab) {
 	p.hover(p.pointIn(".histogram button", 0.5))
 	assert.Equal(p, `"100 runs: 100%"`,
 		value[string](p, "getComputedStyle("+element(".histogram button")+", '::after').content"))
+}
+
+// seeAgreedEstimates checks that a band is still drawn where the estimates nearly agree, far from the true value.
+func seeAgreedEstimates(p tab) {
+	p.open("topology=random 4&protocol=averaging&synchronous=true&values=uniform:0..100&until=40&seed=1&" +
+		"fault=crash 7,9,12 at 0")
+	p.hover(p.pointIn(firstChart+" .area", 0.98))
+	assert.Equal(p, []string{"lowest to highest", "52.4 to 52.7", "true value", "59.7"}, readout(p, firstChart))
+
+	opacity := value[int](p, fmt.Sprintf(`{
+		const canvas = %s;
+		const [corner, dot] = [canvas, %s].map((each) => each.getBoundingClientRect());
+		const [x, y] = [dot.x + dot.width / 2 - corner.x, dot.y + dot.height / 2 - corner.y];
+
+		// The sum over a short column does not depend on how the line is spread over its pixels.
+		const { data } = canvas.getContext('2d').getImageData(x, y - 2, 1, 4);
+		data[3] + data[7] + data[11] + data[15];
+	}`, element(firstChart+" canvas"), element(firstChart+" .dots i")))
+	assert.Greater(p, opacity, 255, "more than one opaque pixel")
 }
 
 func labelTheTimeAxis(p tab) {
