@@ -3,7 +3,6 @@ package gossip
 import (
 	"cmp"
 	"slices"
-	"sync"
 	"time"
 
 	"gossip/internal/core/param"
@@ -19,9 +18,9 @@ type Selection struct {
 	// MembershipInfo.FullName. Unknown names are ignored.
 	Params map[string]string
 
-	// OtherKinds, unless nil, returns the packet kinds of other protocols and memberships. A node ignores them instead
-	// of refusing them, so nodes with different protocols can be peers.
-	OtherKinds func() []*PacketKind
+	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
+	// refusing them, so nodes with different protocols can be peers.
+	OtherKinds []*PacketKind
 }
 
 // Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
@@ -38,7 +37,7 @@ type Protocol struct {
 	membershipValues param.Values
 	membershipSetup  MembershipSetup
 
-	kinds func() []*PacketKind // lists the Kinds at its first call, because most protocols are only validated
+	kinds []*PacketKind // see Kinds
 }
 
 // NewProtocol parses the parameters of a selection. Parameters that are not given have their defaults.
@@ -73,25 +72,15 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 		p.linger = p.values.Duration(lingerParam().Name)
 	}
 
-	otherKinds := s.OtherKinds
-	p.kinds = sync.OnceValue(func() []*PacketKind { return p.listKinds(otherKinds) })
-	return p, nil
-}
-
-// listKinds returns the result of Kinds. others is Selection.OtherKinds.
-func (p *Protocol) listKinds(others func() []*PacketKind) (kinds []*PacketKind) {
-	all := slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets)
-	if others != nil {
-		all = append(all, others()...)
-	}
-
 	// Of several kinds with the same verb, the first one counts.
+	all := slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds)
+	p.kinds = make([]*PacketKind, 0, len(all))
 	for _, kind := range all {
-		if !slices.ContainsFunc(kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
-			kinds = append(kinds, kind)
+		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
+			p.kinds = append(p.kinds, kind)
 		}
 	}
-	return kinds
+	return p, nil
 }
 
 // withFollowed returns the given values of the protocol's declared parameters, plus defaults from the membership. A
@@ -143,7 +132,7 @@ func (p *Protocol) Metrics() []Metric { return slices.Concat(p.info.Metrics, p.m
 
 // Kinds returns the packet kinds that a node accepts, one for each verb. Those of its own protocol and membership
 // take precedence over Selection.OtherKinds. The caller must not change the list.
-func (p *Protocol) Kinds() []*PacketKind { return p.kinds() }
+func (p *Protocol) Kinds() []*PacketKind { return p.kinds }
 
 // Interval returns the time between two cycles of a node, and whether the protocol has cycles.
 func (p *Protocol) Interval() (time.Duration, bool) { return p.setup.Interval, p.setup.Interval > 0 }

@@ -55,6 +55,7 @@ func Add(row gossip.ProtocolInfo) {
 	} else {
 		protocols = append(protocols, row)
 	}
+	packetKinds = listPacketKinds()
 }
 
 // HasAdded reports whether the program has a user's protocol or membership.
@@ -82,6 +83,7 @@ func AddMembership(row gossip.MembershipInfo) {
 	} else {
 		memberships = append(memberships, row)
 	}
+	packetKinds = listPacketKinds()
 }
 
 var (

@@ -129,7 +129,12 @@ func MembershipsWithTokens() (names []string) {
 }
 
 // PacketKinds returns the packet kinds of the core, of all protocols and of all memberships, without duplicates.
-func PacketKinds() []*gossip.PacketKind {
+func PacketKinds() []*gossip.PacketKind { return slices.Clone(packetKinds) }
+
+// packetKinds has the result of PacketKinds, which each new protocol needs. Add and AddMembership update it.
+var packetKinds = listPacketKinds()
+
+func listPacketKinds() []*gossip.PacketKind {
 	kinds := gossip.CoreKinds()
 	add := func(more []*gossip.PacketKind) {
 		for _, kind := range more {
