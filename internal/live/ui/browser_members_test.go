@@ -113,8 +113,8 @@ func followADetection(p tab) {
 func compareDetectors(p tab) {
 	p.do(chromedp.EmulateViewport(390, 844))
 	p.press(kb.Escape)
-	p.load("topology=line&num-nodes=8&seed=3&membership=swim&protocol=hybrid&messages=1&" +
-		"fault=pause 8 at 1s for 30s&right.membership=phi")
+	p.load("topology=line&num-nodes=8&seed=3&membership=swim&protocol=hybrid&fault=pause 8 at 1s for 30s&" +
+		"right.membership=phi")
 	assert.Empty(p, headlineAt(p, "0"), "the message comes first")
 	assert.Equal(p, "100%: 7 of 7 other nodes have declared node 8 dead, which is paused", headlineAt(p, "30e6"))
 	assert.True(p, value[bool](p, `[...document.querySelectorAll('.side-row ol, #track .axis')].every((row) =>

@@ -54,21 +54,11 @@ func (f FirstRun) Timeline() (MemberTimeline, []render.Band, error) {
 	return timeline, p.addFaultBands(nil, endOf(p.Runs[0]), false), err
 }
 
-// IgnoresMessage reports whether the run is an incident, and has a message only because that is the default. The name
-// of a protocol alone does not make the message matter, because the web UI always gives one. It then matters only if
-// a fault begins before the message has reached all nodes.
+// IgnoresMessage reports whether the run is an incident that has a message only because that is the default, so that
+// the table says nothing about that message.
 func (f FirstRun) IgnoresMessage() bool {
 	r := f.report
-	p := r.Points[0]
-	hasOnlyOneMessage := p.Setup.Load.Count == 1 && !p.Writes()
-	if !hasOnlyOneMessage || !r.studiesIncident() || r.shapesMessages() {
-		return false
-	}
-	if r.messageMetrics() == nil {
-		return true
-	}
-
-	faults := p.timelineOf(p.Runs[0])
-	spreadTime, hasSpread := p.Runs[0].Value("t_100")
-	return hasSpread && len(faults) > 0 && spreadTime < p.inUnits(faults[0].At) && impairsLiveNodes(*p.Point)
+	point := r.design.Points[0]
+	onlyPublishes := point.Publishes() && !point.Writes()
+	return onlyPublishes && r.studiesIncident() && r.messageMetrics() == nil
 }

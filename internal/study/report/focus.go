@@ -136,7 +136,11 @@ func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership
 // because that is the default.
 func (r *Report) messageMetrics() []string {
 	d := r.design
-	asksAboutMessages := r.isTyped("protocol") || r.shapesMessages()
+	s := d.Scenario
+	isTyped := func(name string) bool { return s.IsGiven(name) && !s.Preset.HasSet(name) }
+	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.IsGivenParam(set.Name) }
+	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
+		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
 
 	impairsPool := r.studiesIncident() && d.AnyPoint(impairsLiveNodes)
 	testsDetector := allPoints(d, detectsFailures) &&
@@ -150,24 +154,10 @@ func (r *Report) messageMetrics() []string {
 
 	names := []string{r.reachMetric(), "coverage", "changed_delivered", "changed_held", "traffic", "t_avg",
 		"t_urgent", "t_ordinary", "t_last", "variance_factor", "relative_error"}
-	if r.isTyped("size") || r.isTyped("compress") {
+	if isTyped("size") || isTyped("compress") {
 		names = append(names, "payload_bytes")
 	}
 	return names
-}
-
-// isTyped reports whether the user has given a setting, and not a preset.
-func (r *Report) isTyped(name string) bool {
-	s := r.design.Scenario
-	return s.IsGiven(name) && !s.Preset.HasSet(name)
-}
-
-// shapesMessages reports whether the user has given a setting of the messages, or a parameter of the protocol.
-func (r *Report) shapesMessages() bool {
-	s := r.design.Scenario
-	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.IsGivenParam(set.Name) }
-	return slices.ContainsFunc([]string{"messages", "size", "from"}, r.isTyped) ||
-		slices.ContainsFunc(r.design.Points[0].Settings, isProtocolParam)
 }
 
 // tunesTraffic reports whether a sweep without faults changes the cost of a message notably. A parameter of a failure

@@ -34,14 +34,12 @@ func TestTheLeadOfSeveralCrashesIsTheFirst(t *testing.T) {
 func TestOnlyAnIncidentIgnoresItsDefaultMessage(t *testing.T) {
 	const cut = "fault=cut 1 <-> rest from 2s to 20s"
 	for settings, isIgnored := range map[string]bool{
-		cut:                                   true,
-		cut + "&protocol=hybrid":              true, // the message has spread by then
-		"fault=cut 1 <-> rest from 0s to 20s": true,
-		"fault=cut 1 <-> rest from 0s to 20s&protocol=hybrid": false,
-		cut + "&messages=1":   false,
-		cut + "&messages=0":   false,
-		"fault=crash 2 at 1s": false,
-		"":                    false,
+		cut:                      true,
+		cut + "&messages=1":      false,
+		cut + "&messages=0":      false,
+		cut + "&protocol=hybrid": false,
+		"fault=crash 2 at 1s":    false,
+		"":                       false,
 	} {
 		assert.Equal(t, isIgnored, recordQuery(t, smallPool+settings).Findings.IgnoresMessage, settings)
 	}

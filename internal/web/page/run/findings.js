@@ -34,7 +34,7 @@
  */
 
 /**
- * withoutIgnoredMessage removes the message of an incident if the program finds it irrelevant. Its colors and its
+ * withoutIgnoredMessage removes the message of an incident if the program says nothing about it. Its colors and its
  * charts would hide the incident.
  * @param {any} data a recording as the server sends it
  * @returns {any} the same, or a copy that is like a run without messages
