@@ -67,7 +67,7 @@ const page = {
   /** @type {(() => Promise<import('./base/backend.js').Saved>) | undefined} replaces the runs in a saved page */
   contentToSave: undefined,
   choose: (node) => choose(page, node),
-  load, show, ask, fail, restyle, takeOver, autoplay,
+  load, show, seek, ask, fail, restyle, takeOver, autoplay,
 };
 /** @typedef {typeof page} Page */
 window.gossip = page; // for tests, and for the curious

@@ -123,21 +123,12 @@ export class Luck {
       return;
     }
     const series = sides.map((side, i) => ({ side, outcomes: this.#outcomes[i], shown: this.#shown[i] }));
-    this.#chart = bandChart(this.#band, series, (t) => this.#seek(t));
+    this.#chart = bandChart(this.#band, series, this.page.seek);
     const metrics = variedMetrics(series);
     const chosen = this.#isMetricChosen && metrics.find(({ name }) => name === this.#metric.value) || metrics[0];
     this.#metric.replaceChildren(...metrics.map(({ name, label }) => new Option(label, name)));
     this.#metric.value = chosen.name;
     this.#histograms.replaceChildren(...histograms(series, chosen, (seed) => this.#play(seed)));
-  }
-
-  /**
-   * @param {number} t a moment of the run in the picture, in µs
-   * @returns {void}
-   */
-  #seek(t) {
-    this.page.player.pause();
-    this.page.player.go(t);
   }
 
   /**

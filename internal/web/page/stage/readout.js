@@ -15,8 +15,8 @@ import { element } from '../base/dom.js';
 const gap = 10; // pixels between the cursor and the box
 
 export class Readout {
-  /** @type {number | undefined} where the pointer is, as a fraction of the width of the area */
-  #position;
+  /** @type {number | undefined} where the pointer is, in pixels from the left edge of the window */
+  #pointerX;
   #cursor = element('div', { className: 'cursor' });
   #dots = element('div', { className: 'dots' });
   #removed = new AbortController();
@@ -76,6 +76,15 @@ export class Readout {
     this.#placeBox();
   }
 
+  /** @returns {number | undefined} where the pointer is, as a fraction of the width of the area */
+  get #position() {
+    if (this.#pointerX === undefined) {
+      return undefined;
+    }
+    const { left, width } = this.area.getBoundingClientRect();
+    return Math.min(1, Math.max(0, (this.#pointerX - left) / width)); // a finger can drag beyond the area
+  }
+
   /** @returns {void} */
   remove() {
     this.#removed.abort();
@@ -86,14 +95,13 @@ export class Readout {
    * @returns {void}
    */
   #follow({ clientX }) {
-    const { left, width } = this.area.getBoundingClientRect();
-    this.#position = Math.min(1, Math.max(0, (clientX - left) / width)); // a finger can drag beyond the area
+    this.#pointerX = clientX;
     this.update();
   }
 
   /** @returns {void} */
   #hide() {
-    this.#position = undefined;
+    this.#pointerX = undefined;
     this.update();
   }
 

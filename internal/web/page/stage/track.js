@@ -169,7 +169,8 @@ class Track {
     const byColor = Map.groupBy(changes.filter(({ state, before, isForgotten }) => state !== before && !isForgotten),
       ({ state }) => stateColor(state, theme));
     byColor.forEach((group, each) => this.#drawHistogram(group.map(({ at }) => at), bar, each));
-    const starts = [...new Set(spans.filter(({ from }) => from >= this.start).map(({ from }) => this.#x(from)))];
+    const begun = spans.filter(({ kind, from }) => kind !== 'absence' && from >= this.start);
+    const starts = [...new Set(begun.map(({ from }) => this.#x(from)))];
     this.#addPath(starts.slice(0, maxFaultTicks).map((x) => `M${x} ${top}v${height}`), { stroke: 'var(--warning)' });
   }
 
