@@ -53,11 +53,18 @@ func followAnIncident(p tab) {
 	assert.NotContains(p, p.text("#legend"), "Delivery time")
 	assert.NotContains(p, p.text("#legend"), "eager")
 
+	p.hover(p.pointIn(".timeline .area", 30.0/161))
+	p.expect("/^(29|30)[.].. sNode 1dead for the pool/.test(%s.textContent)", element(".timeline .readout"))
 	p.click(".timeline .area")
 	assert.InDelta(p, 0.5, value[float64](p, "gossip.player.played"), 0.01, "a click goes to its time")
 	p.press(kb.End)
 	assert.Equal(p, "The pool declared node 1 dead (2 deaths).", p.text(".count"))
 	p.checkAccessibility()
+
+	p.click("#run-seeds")
+	p.wait(element("#run-seeds") + ".hidden")
+	assert.Equal(p, "pool_deaths", value[string](p, element("#luck-metric")+".value"))
+	assert.NotContains(p, p.text("#luck"), "Coverage")
 
 	p.load(flappingPool + "&messages=1")
 	assert.Equal(p, []string{report.TimelineTitle, "Coverage", "Packets in flight"}, shownTexts(p, "#charts h2"))

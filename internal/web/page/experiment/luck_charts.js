@@ -60,10 +60,16 @@ function valuesOf(outcomes, name) {
 export function variedMetrics(series) {
   const all = series.flatMap(({ outcomes }) => outcomes);
   const kinds = (/** @type {Metric} */ { name }) => Math.min(2, new Set(valuesOf(all, name)).size);
+
+  // The results of an incident are those of gossip simulate, which leaves out the default message.
+  const sides = series.map(({ side }) => side);
+  const isIncident = sides.every(({ data }) => data.findings?.ignores_message);
+  const declared = [...observedMetrics(sides), ...isIncident ? sides[0].data.findings.metrics : []];
+
   /** @type {Metric[]} */
-  const observed = observedMetrics(series.map(({ side }) => side)).map(({ name, label, unit }) =>
+  const ofProgram = declared.map(({ name, label, unit }) =>
     ({ name, label, write: (value, side) => writeObserved(value, unit, side) }));
-  return [...observed, ...metrics].filter(kinds).sort((a, b) => kinds(b) - kinds(a));
+  return [...ofProgram, ...isIncident ? [] : metrics].filter(kinds).sort((a, b) => kinds(b) - kinds(a));
 }
 
 /**
@@ -74,7 +80,8 @@ export function variedMetrics(series) {
  * @returns {Chart | undefined} none if the runs have no messages
  */
 export function bandChart(box, all, onseek) {
-  const series = all.filter(({ outcomes }) => outcomes.some(({ times }) => times.length > 0));
+  const series = all.filter(({ side, outcomes }) =>
+    !side.data.findings?.ignores_message && outcomes.some(({ times }) => times.length > 0));
   if (series.length === 0) {
     return undefined;
   }

@@ -36,7 +36,6 @@ export function cssColor(name) {
  * @property {{value: number, label: string}[]} [limits] horizontal lines
  * @property {boolean} [isCount] the values are whole numbers from 0
  * @property {boolean} [isTall]
- * @property {boolean} [hasKey] by default only if there are several lines
  */
 
 /** @typedef {{x: (t: number) => number, y: (value: number) => number, left: number}} Scales */
@@ -55,7 +54,7 @@ export class Chart {
    * @param {ChartOptions} options
    */
   constructor(box, title, options) {
-    const { lines, hasKey = lines.length > 1 } = options;
+    const { lines } = options;
     this.options = { format: String, unit: { length: 1000, name: 'ms' }, ...options };
     this.lines = lines.map((line, i) => ({ ...line, isDashed: line.isDashed ?? (i % 2 === 1 && !line.isBandEdge) }));
     this.key = this.lines.map((line) => element('li', { title: line.name, hidden: !line.name }));
@@ -63,7 +62,7 @@ export class Chart {
 
     const ariaLabel = `${title}: ${lines.map((line) => line.name).filter(Boolean).join(', ')}`;
     this.box = element('div', { className: 'chart', role: 'img', ariaLabel }, element('h2', {}, title),
-      element('ul', { className: 'key', hidden: !hasKey }, ...this.key),
+      element('ul', { className: 'key', hidden: lines.length < 2 }, ...this.key),
       element('div', { className: options.isTall ? 'plot tall' : 'plot' }, this.#canvas, this.#readout.area),
       this.#readout.box);
     box.append(this.box);

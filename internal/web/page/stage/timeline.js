@@ -4,6 +4,7 @@ import { ticks, tickText, unitFor } from '../base/axis.js';
 import { themes } from '../base/colors.js';
 import { element } from '../base/dom.js';
 import { nodeText } from '../base/words.js';
+import { Readout } from './readout.js';
 
 /** @typedef {import('./side.js').Side} Side */
 /** @typedef {import('../run/findings.js').Interval} Interval */
@@ -12,6 +13,7 @@ import { nodeText } from '../base/words.js';
 
 const gradeClasses = ['', 'down', 'suspected', 'dead-for-few', 'dead-for-pool']; // by render.Grade
 const maxTicks = { usual: 4, inRounds: 2.5 };
+const maxRead = 5; // members whose state is shown under the pointer
 const nearEnd = 90; // percent of the axis; a centered label would be cut off from there on
 
 export class TimelineChart {
@@ -19,6 +21,8 @@ export class TimelineChart {
   #side;
   /** @type {Range} */
   #range;
+  /** @type {Readout} */
+  #readout;
 
   /**
    * @param {HTMLElement} box to which the chart is added
@@ -33,12 +37,11 @@ export class TimelineChart {
     this.#range = range;
     const { title, remark = '', legend, faults = [], rows = [] } = side.recording.findings.timeline;
 
-    const area = element('div', { className: 'area seeks' });
-    area.onclick = ({ offsetX }) => onseek?.(range.start + (range.end - range.start) * offsetX / area.clientWidth);
+    this.#readout = new Readout((position) => this.#read(position), onseek);
     const lanes = element('div', { className: 'lanes' },
       ...faults.map((fault) => this.#faultLane(fault)),
       ...rows.map((row) => this.#memberLane(row)),
-      area);
+      this.#readout.area);
     const key = element('ul', { className: 'key' },
       ...legend.map(({ grade, name }) =>
         element('li', {}, element('span', { className: `sample ${gradeClasses[grade]}` }, name))));
@@ -47,7 +50,8 @@ export class TimelineChart {
       element('h2', {}, title),
       ...isOfTwo ? [element('p', { className: 'title' }, side.data.title)] : [],
       ...rows.length > 0 ? [key, lanes, this.#axis()] : [],
-      element('p', { className: 'hint' }, remark));
+      element('p', { className: 'hint' }, remark),
+      this.#readout.box);
 
     const { suspect, dead } = themes[side.view.theme];
     this.box.style.setProperty('--color', side.color);
@@ -59,7 +63,26 @@ export class TimelineChart {
 
   /** @returns {void} */
   remove() {
+    this.#readout.remove();
     this.box.remove();
+  }
+
+  /**
+   * @param {number} position a fraction of the time axis
+   * @returns {import('./readout.js').Reading} the members that have a bar there, the worst states first
+   */
+  #read(position) {
+    const { recording } = this.#side;
+    const { legend, rows = [] } = recording.findings.timeline;
+    const t = this.#range.start + position * (this.#range.end - this.#range.start);
+    const states = rows.flatMap(({ node, bars }) =>
+      bars.filter(({ from, to }) => from <= t && t <= to).map(({ grade }) => ({ node, grade })));
+
+    const worst = states.toSorted((a, b) => b.grade - a.grade).slice(0, maxRead).map(({ node, grade }) => ({
+      sample: element('span', { className: `sample ${gradeClasses[grade]}` }, `Node ${nodeText(recording, node)}`),
+      value: legend.find((entry) => entry.grade === grade).name,
+    }));
+    return { t, time: this.#side.time(t), rows: worst, dots: [] };
   }
 
   /** @returns {string} the text alternative, which has the worst state of each member */
