@@ -96,7 +96,6 @@ func (f *film) recordLiveNetwork() {
 	f.hover(f.pointIn(nodeButton("x"), 0.5))
 	f.shoot(time.Second)
 	f.click(nodeButton("x"))
-	f.shoot(time.Second)
 	f.click("#confirm")
 	f.expect("gossip.sides[0].data.ids.length === 15 && said.textContent.endsWith('removed')")
 	f.shoot(time.Second)

@@ -24,6 +24,7 @@ type replay struct {
 // traceSummary has the figures that gossip trace prints for a message.
 type traceSummary struct {
 	messageKey
+	Text string     `json:"text"` // see shownText
 	Rows [][]string `json:"rows"` // a label and a value in each
 }
 
@@ -36,10 +37,13 @@ func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.
 		r.AddNotes("a removed node reports no copies, so the figures leave it out, and its times are estimates")
 	}
 
-	for i, m := range messages { // addTraced has sorted them
-		r.Messages[i].Text = shownText(m.Text)
+	for _, m := range messages { // addTraced has sorted them
 		_, timeNS, _ := gossip.ParseID(m.ID) // the ID is from a node, and so is valid
-		r.Traces = append(r.Traces, traceSummary{messageKey{m.Origin, timeNS}, m.SummaryTable(textPage(rec)).Rows()})
+		r.Traces = append(r.Traces, traceSummary{
+			messageKey: messageKey{m.Origin, timeNS},
+			Text:       shownText(m.Text),
+			Rows:       m.SummaryTable(textPage(rec)).Rows(),
+		})
 	}
 	return r
 }

@@ -155,6 +155,8 @@ export class NetworkPanel {
     this.chooser.value = this.state.ids.includes(id) ? String(id) : '';
     if (isPhone.matches) {
       find('playback').scrollIntoView({ block: 'start' }); // the card follows it, and the picture stays above it
+    } else if (id !== undefined) {
+      find('results').scrollTo(0, 0);
     }
   }
 

@@ -150,6 +150,7 @@ export class Stage {
    * @returns {Promise<void>}
    */
   #replay(recording) {
+    recording.traces?.forEach(({ text }, i) => recording.messages[i].text = text); // without control characters
     return this.#show(recording, recording, entryOf(recording).join(', '));
   }
 

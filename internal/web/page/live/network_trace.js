@@ -5,7 +5,7 @@ import { shorten } from '../base/words.js';
 
 /**
  * Trace is traceSummary of network_replay.go.
- * @typedef {{origin: number, time_ns: string, rows: string[][]}} Trace
+ * @typedef {{origin: number, time_ns: string, text: string, rows: string[][]}} Trace
  */
 
 const maxTitle = 24; // characters of the message
@@ -32,7 +32,7 @@ export class TraceTable {
       return;
     }
 
-    this.#title.textContent = `Trace of “${shorten(replayed.messages.at(-1).text, maxTitle)}”`;
+    this.#title.textContent = `Trace of “${shorten(trace.text, maxTitle)}”`;
     this.#rows.replaceChildren(...trace.rows.map(([label, value]) =>
       element('tr', {}, element('th', { scope: 'row' }, label), element('td', {}, value))));
   }
