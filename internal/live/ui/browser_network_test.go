@@ -88,7 +88,8 @@ func followRealLearning(p tab) {
 	startNodes(p, "full", "-n", "2", "--protocol", "learning", "--param", "interval=50ms")
 	p.open("show=network")
 	p.wait(`/^Test error0\.[01]\d+ to 0\.[01]/.test(estimates.textContent)`)
-	assert.True(p, value[bool](p, "![send, load, sent].some((part) => part.checkVisibility())"), "the network spreads no messages")
+	assert.True(p, value[bool](p, "![send, load, sent].some((part) => part.checkVisibility())"),
+		"the network spreads no messages")
 	assert.Equal(p, []string{"Write"}, primaryButtons(p))
 }
 

@@ -48,8 +48,8 @@ func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.
 	return r
 }
 
-// withRemovedNodes returns the nodes of a network, and as dead nodes the others that are on a path of a message. The
-// result is ascending by ID.
+// withRemovedNodes returns the nodes of a network, and the removed nodes that are on a path of a message. The result is
+// ascending by ID.
 func withRemovedNodes(nodes []cluster.NodeInfo, messages []observe.Traced) []cluster.NodeInfo {
 	isListed := make(map[int]bool)
 	for _, node := range nodes {
@@ -61,7 +61,7 @@ func withRemovedNodes(nodes []cluster.NodeInfo, messages []observe.Traced) []clu
 		for _, id := range m.NodesOnPaths() {
 			if !isListed[id] {
 				isListed[id] = true
-				all = append(all, cluster.NodeInfo{ID: id, State: cluster.NodeDead})
+				all = append(all, cluster.NodeInfo{ID: id, State: nodeRemoved})
 			}
 		}
 	}

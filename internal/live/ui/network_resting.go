@@ -11,8 +11,11 @@ import (
 	"gossip/internal/web/recording"
 )
 
+// nodeRemoved is the state of a node that the network no longer has. Only replays have such nodes.
+const nodeRemoved cluster.NodeStatus = "removed"
+
 // restingNetwork returns a recording of the network without messages. The nodes and links that are down are shown
-// as down from the start. A dead node that the record lacks is shown as removed.
+// as down from the start.
 func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Recording {
 	r := recording.Recording{Title: "network " + rec.Network, Kind: rec.Topology.Kind, Seed: rec.Topology.Seed}
 	r.Protocol, _ = rec.Settings()
@@ -32,10 +35,10 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	addActivePartitions(&r, rec.Faults)
 
 	for i, node := range nodes {
-		if node.State == cluster.NodeDead {
+		if node.State == cluster.NodeDead || node.State == nodeRemoved {
 			r.Changes.Add(i, noNode, 0, false) // the node itself is down from time 0
 		}
-		if isRemoved(rec, node.ID) {
+		if node.State == nodeRemoved {
 			r.Removed = append(r.Removed, i)
 			continue
 		}
@@ -59,14 +62,9 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.SetMembership(protocol)
-		addMemberViews(r.Members, rec, nodes)
+		addMemberViews(r.Members, nodes)
 	}
 	return r
-}
-
-func isRemoved(rec record.Network, id int) bool {
-	_, exists := rec.Position(id)
-	return !exists
 }
 
 // addActivePartitions adds the active partitions of a running network, as in force from the start of the recording.
@@ -82,9 +80,13 @@ func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 
 // addMemberViews adds the current peers and opinions of the running nodes, at time 0. It leaves out the opinions about
 // removed nodes, which a replay has only for their paths.
-func addMemberViews(m *recording.Members, rec record.Network, nodes []cluster.NodeInfo) {
+func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
+	isRemoved := make(map[int]bool)
+	for _, node := range nodes {
+		isRemoved[node.ID] = node.State == nodeRemoved
+	}
 	existing := func(ids []int) []int {
-		return slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return isRemoved(rec, id) })
+		return slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return isRemoved[id] })
 	}
 
 	for i, node := range nodes {

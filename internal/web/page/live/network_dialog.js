@@ -18,7 +18,8 @@ import { element } from '../base/dom.js';
  */
 export function confirmAction({ title, text, action, field, isHarmless }) {
   const cancel = element('button', { id: 'cancel', type: 'button', autofocus: !field }, 'Cancel');
-  const confirm = element('button', { id: 'confirm', className: isHarmless ? 'primary' : 'danger', value: 'yes' }, action);
+  const className = isHarmless ? 'primary' : 'danger';
+  const confirm = element('button', { id: 'confirm', className, value: 'yes' }, action);
   const dialog = element('dialog', { id: 'confirmation' }, element('form', { method: 'dialog' },
     element('h2', { id: 'confirmation-title' }, title), element('p', { id: 'confirmation-text' }, text), field ?? '',
     element('div', { className: 'buttons' }, cancel, confirm)));
