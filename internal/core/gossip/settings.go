@@ -73,9 +73,7 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	}
 
 	// Of several kinds with the same verb, the first one counts.
-	all := slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds)
-	p.kinds = make([]*PacketKind, 0, len(all))
-	for _, kind := range all {
+	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
 		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
 			p.kinds = append(p.kinds, kind)
 		}

@@ -55,7 +55,6 @@ func Add(row gossip.ProtocolInfo) {
 	} else {
 		protocols = append(protocols, row)
 	}
-	packetKinds = listPacketKinds()
 }
 
 // HasAdded reports whether the program has a user's protocol or membership.
@@ -83,7 +82,6 @@ func AddMembership(row gossip.MembershipInfo) {
 	} else {
 		memberships = append(memberships, row)
 	}
-	packetKinds = listPacketKinds()
 }
 
 var (

@@ -14,9 +14,9 @@ import (
 
 // LookupProtocol returns the row of a protocol. An empty name means DefaultProtocol.
 func LookupProtocol(name string) (gossip.ProtocolInfo, error) {
-	for i := range protocols {
-		if protocols[i].Name == cmp.Or(name, DefaultProtocol) {
-			return protocols[i], nil
+	for _, info := range Protocols() {
+		if info.Name == cmp.Or(name, DefaultProtocol) {
+			return info, nil
 		}
 	}
 	return gossip.ProtocolInfo{}, &param.Error{
@@ -56,24 +56,20 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 	return info, problem.AsUsage(err)
 }
 
-func protocolNames() []string {
-	names := make([]string, len(protocols))
-	for i := range protocols {
-		names[i] = protocols[i].Name
+func protocolNames() (names []string) {
+	for _, info := range Protocols() {
+		names = append(names, info.Name)
 	}
 	return names
 }
 
 // LookupMembership returns the row of a membership. An empty name means Static.
 func LookupMembership(name string) (gossip.MembershipInfo, error) {
-	for i := range memberships {
-		if text.SameName(memberships[i].Name, cmp.Or(name, Static)) {
-			return memberships[i], nil
-		}
-	}
-
 	var names []string
 	for _, info := range Memberships() {
+		if text.SameName(info.Name, cmp.Or(name, Static)) {
+			return info, nil
+		}
 		names = append(names, info.Name)
 	}
 	return gossip.MembershipInfo{}, &param.Error{
@@ -129,12 +125,7 @@ func MembershipsWithTokens() (names []string) {
 }
 
 // PacketKinds returns the packet kinds of the core, of all protocols and of all memberships, without duplicates.
-func PacketKinds() []*gossip.PacketKind { return slices.Clone(packetKinds) }
-
-// packetKinds has the result of PacketKinds, which each new protocol needs. Add and AddMembership update it.
-var packetKinds = listPacketKinds()
-
-func listPacketKinds() []*gossip.PacketKind {
+func PacketKinds() []*gossip.PacketKind {
 	kinds := gossip.CoreKinds()
 	add := func(more []*gossip.PacketKind) {
 		for _, kind := range more {

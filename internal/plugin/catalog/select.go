@@ -21,7 +21,7 @@ func NewProtocol(name string, params map[string]string) (*gossip.Protocol, error
 // NewProtocolOver is NewProtocol with a membership. The given parameters are those of both the protocol and the
 // membership; see FullParamName.
 func NewProtocolOver(membership, protocol string, given map[string]string) (_ *gossip.Protocol, err error) {
-	s := gossip.Selection{Params: make(map[string]string, len(given)), OtherKinds: packetKinds}
+	s := gossip.Selection{Params: make(map[string]string, len(given)), OtherKinds: PacketKinds()}
 	if s.Membership, err = LookupMembership(membership); err != nil {
 		return nil, err
 	}
