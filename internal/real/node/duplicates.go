@@ -46,6 +46,10 @@ type process struct {
 	startedNS int64
 }
 
+// unknownStart is the start time of a sender that does not answer an inquiry. It counts as the latest, so the sender
+// can take over an ID from a dead process, but not from a live one.
+const unknownStart = math.MaxInt64
+
 // idClaims is what a node remembers about the processes that claim one node ID.
 type idClaims struct {
 	holder      process       // the process admitted last, if it came from an unexpected address
@@ -116,6 +120,11 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 	}
 
 	status, lives := n.inquire(int(id), other.addr)
+	if lives && claimant.startedNS == unknownStart {
+		// This is no duplicate: the last datagram of a process can be handled after its successor has been admitted.
+		return fmt.Errorf("node %d runs at %s, and nothing answers at %s", id, other.addr, claimant.addr)
+	}
+
 	other.startedNS = status.StartedNS
 	n.do(func(d *driver) {
 		if lives && other.startedNS < claimant.startedNS {
@@ -175,9 +184,7 @@ func (n *Node) holdDatagram(d *driver, from gossip.NodeID, addr string, body []b
 	n.tasks.Go(func() {
 		status, lives := n.inquire(int(from), addr)
 		if !lives {
-			// The sender's start time is unknown, so it counts as the latest. It can then take over the ID from a dead
-			// process, but not from a live one.
-			status.StartedNS = math.MaxInt64
+			status.StartedNS = unknownStart
 		}
 		if err := n.admitProcess(from, process{addr, status.StartedNS}); err != nil {
 			return

@@ -83,6 +83,25 @@ func TestRestartOnAnotherPortIsNoDuplicate(t *testing.T) {
 	})
 }
 
+// Node 2 handles a datagram of node 1's ended process only after it has admitted the next process.
+func TestALateDatagramOfAnEndedProcessIsNoDuplicate(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		var log logText
+		nw := start(t, map[int][]int{1: {2}, 2: {1}}, asMember(t, "swim", "20ms"), log.config)
+		ended := process{addr: nw.nodes[1].addr, startedNS: unknownStart}
+		cfg := nw.elsewhere(1, 2)
+		nw.nodes[1].stop()
+		require.NoError(t, <-nw.nodes[1].done)
+		nw.run(cfg)
+		nw.publish(2, "hello")
+		nw.holds(1)
+
+		assert.ErrorContains(t, nw.nodes[2].node.admitProcess(1, ended), "node 1 runs at "+cfg.Addr)
+		assert.NotContains(t, log.String(), "duplicate")
+	})
+}
+
 func TestAnotherNameOfAnAddressIsNoDuplicate(t *testing.T) {
 	t.Parallel()
 	onRealSockets(t, func(t *testing.T) {
