@@ -41,8 +41,15 @@ type StoreVersion struct {
 func StoreVersions(nodes []cluster.NodeInfo) map[int]StoreVersion {
 	versions := make(map[int]StoreVersion)
 	for _, node := range nodes {
-		if s := node.Status; node.State == cluster.NodeRunning {
-			versions[node.ID] = StoreVersion{s.StartedNS, s.Forgotten, s.Forgotten + s.Messages}
+		if node.State != cluster.NodeRunning {
+			continue
+		}
+
+		status := node.Status
+		versions[node.ID] = StoreVersion{
+			startedNS: status.StartedNS,
+			forgotten: status.Forgotten,
+			end:       status.Forgotten + status.Messages,
 		}
 	}
 	return versions

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	pageSize     = 6   // the number of messages that a list shows at a time
+	pageSize     = 6   // the number of messages that a list shows at a time; network.css reserves their height
 	maxTextRunes = 500 // the length at which the text of a message is shortened
 )
 
@@ -43,11 +43,11 @@ type messageSource struct {
 
 type listedMessage struct {
 	Source messageSource `json:"source"`
-	Text   string        `json:"text"`    // as get-messages prints it, but shortened
+	Text   string        `json:"text"`    // the shortened text, with its topic, as in get-messages
 	From   string        `json:"from"`    // the ID of the origin, with its name
-	SentMS int64         `json:"sent_ms"` // Unix ms
+	SentMS int64         `json:"sent_ms"` // the time of sending, in Unix ms
 
-	Paths []listedPath `json:"paths,omitempty"` // only in the list of one node
+	Paths []listedPath `json:"paths,omitempty"` // the paths are set only in the list of one node
 }
 
 // newMessagePage returns a page without paths. err is the error with which the messages were fetched, or nil.

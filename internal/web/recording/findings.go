@@ -34,8 +34,8 @@ type timeline struct {
 	Faults []faultBand `json:"faults,omitempty"`
 	Rows   []memberRow `json:"rows,omitempty"`
 
-	Deaths []poolDeath `json:"deaths,omitempty"` // those that pool_deaths counts
-	Lead   *accusation `json:"lead,omitempty"`   // the one that the page follows; nil if no member was accused
+	Deaths []poolDeath `json:"deaths,omitempty"` // the deaths that the metric pool_deaths counts
+	Lead   *accusation `json:"lead,omitempty"`   // the accusation that the page follows; nil if there is none
 }
 
 type gradeName struct {

@@ -18,9 +18,9 @@ import (
 // a trace file, or of a run that is cut. It gives no verdict, because a trace lacks the pauses and the ends of faults.
 type traceMeter struct {
 	meter detection.Meter
-	cfg   runspec.Config // its Faults are the crashes and the restarts so far
+	cfg   runspec.Config // the run, whose Faults are the crashes and the restarts so far
 
-	isCrashed map[int]bool // by node ID
+	isCrashed map[int]bool // whether each node is down after a crash, by node ID
 }
 
 func newTraceMeter(protocol *gossip.Protocol, graph *topology.Graph) *traceMeter {
