@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -219,10 +218,10 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 
 	results, runErr := report.Run(ctx, d, c.runProgress())
 	c.eraseProgress()
-	hasSimulationFailed := runErr != nil && o.Command != settings.Run
+	hasSimulationFailed := runErr != nil && ctx.Err() == nil && o.Command != settings.Run
 	if results.Made == 0 || hasSimulationFailed {
 		o.noteSeedWithoutResults(c)
-		return cmp.Or(runErr, ctx.Err())
+		return runErr
 	}
 
 	if err := o.print(c, results); err != nil {
@@ -233,11 +232,7 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 			"the same --seed repeats the same runs")
 		return errors.Join(runErr, plotErr)
 	}
-
-	if results.Interrupted {
-		return cmp.Or(runErr, ctx.Err()) // an interrupted command has an exit code of its own
-	}
-	return nil
+	return runErr
 }
 
 // runMerge prints the results of a sweep whose runs were made in shards.

@@ -122,8 +122,6 @@ func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made runsp
 		return experiment.Run{Result: real.Result}, err
 	}
 
-	if _, err = d.MakeRuns(ctx, nil); err != nil {
-		return made, messages, err
-	}
-	return made, messages, ctx.Err()
+	_, err = d.MakeRuns(ctx, nil)
+	return made, messages, err
 }

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -60,8 +61,8 @@ func (r *Run) Value(name string) (float64, bool) {
 	return r.Result.Value(name)
 }
 
-// MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished runs are nil, and there is no error.
-// If a run fails, MakeRuns returns its error together with the runs that were finished before.
+// MakeRuns returns all runs, ordered by point. If ctx ends or a run fails, it returns that error together with the
+// finished runs, and the other runs are nil.
 func (d *Design) MakeRuns(ctx context.Context, progress Progress) ([]*Run, error) {
 	all := Shard{Number: 1, Count: 1}
 	return d.makeRuns(ctx, all.indexes(d), progress)
@@ -83,8 +84,8 @@ func (d *Design) MakeMoreRuns(ctx context.Context, earlier []Run, progress Progr
 	return made, err
 }
 
-// makeRuns makes the runs with these indexes, until ctx ends. The result has an element for every run of the design,
-// ordered by point. The element is nil if the run was not made.
+// makeRuns makes the runs with these indexes, or returns an error. In both cases, the result has an element for every
+// run of the design, ordered by point. The element is nil if the run was not made.
 func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress) ([]*Run, error) {
 	todo := make(chan int, len(indexes))
 	for _, i := range indexes {
@@ -126,11 +127,7 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 	}
 
 	err := group.Wait()
-	isInterrupted := ctx.Err() != nil
-	if isInterrupted {
-		return made, nil
-	}
-	return made, err
+	return made, cmp.Or(ctx.Err(), err)
 }
 
 // makeRun sets up and makes one run. point is the index of its point, and number is its Run.Number.

@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -103,7 +102,7 @@ func (r partRun) repaired() measure.Repaired {
 func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (*Part, error) {
 	indexes := shard.indexes(d)
 	made, err := d.makeRuns(ctx, indexes, progress)
-	if err := cmp.Or(err, ctx.Err()); err != nil {
+	if err != nil {
 		return nil, err
 	}
 

@@ -24,8 +24,8 @@ type Report struct {
 	fittedRows *rowTable        // the cached result of rowTable
 }
 
-// Run makes the runs of a design. If ctx ends first, the report has the finished runs, and there is no error.
-// If a run fails, Run returns its error together with the report of the finished runs.
+// Run makes the runs of a design. If ctx ends or a run fails, it returns that error together with the report of the
+// finished runs.
 func Run(ctx context.Context, d *experiment.Design, progress experiment.Progress) (*Report, error) {
 	made, err := d.MakeRuns(ctx, progress)
 	return New(d, made), err

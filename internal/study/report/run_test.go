@@ -92,7 +92,7 @@ func TestInterruptedRunsAreLeftOut(t *testing.T) {
 		return fake(ctx, nil, cfg)
 	})
 	got, err := Run(ctx, d, nil)
-	require.NoError(t, err)
+	require.ErrorIs(t, err, context.Canceled)
 	assert.True(t, got.Interrupted)
 	// A run that finished just when the context ended may be missing.
 	assert.InDelta(t, 4.5, len(got.Points[0].Runs), 0.5)

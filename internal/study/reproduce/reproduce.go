@@ -3,6 +3,7 @@ package reproduce
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -137,7 +138,7 @@ type Result struct {
 	Interrupted bool  `json:"-"` // some points are missing
 }
 
-// Run runs a table. If the context ends first, the result has the finished points.
+// Run runs a table. If ctx is canceled first, the result is Interrupted, and has the finished points.
 func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, error) {
 	began := time.Now()
 	r := Result{Table: t, Seed: t.options.Seed, Rows: []Row{}}
@@ -155,7 +156,8 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 				progress(done+doneInSeries, total, running)
 			}
 		})
-		if err != nil {
+		r.Interrupted = errors.Is(err, context.Canceled)
+		if err != nil && !r.Interrupted {
 			return r, fmt.Errorf("%s: %w", t.Name, err)
 		}
 
@@ -173,8 +175,7 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 		}
 
 		done += results.Made
-		if results.Interrupted {
-			r.Interrupted = true
+		if r.Interrupted {
 			break
 		}
 	}

@@ -44,9 +44,6 @@ func measureSides(ctx context.Context, sides []url.Values, runs int) (shown, mea
 		if err != nil {
 			return nil, nil, err
 		}
-		if ctx.Err() != nil { // the report may lack runs
-			return nil, nil, ctx.Err()
-		}
 
 		for metric, value := range results.Points[0].Runs[0].Values {
 			shown[prefix+metric.Name] = value

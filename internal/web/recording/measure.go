@@ -38,11 +38,8 @@ func (r Recorder) Measure(ctx context.Context, side url.Values) (Outcome, error)
 	if err != nil {
 		return outcome, err
 	}
-	run := runs[0]
-	if run == nil { // the run was canceled
-		return outcome, ctx.Err()
-	}
 
+	run := runs[0]
 	for _, metric := range measure.Metrics() {
 		value, ok := run.Value(metric.Name)
 		isFinite := !math.IsNaN(value) && !math.IsInf(value, 0)
