@@ -157,10 +157,9 @@ relays = 2
 size = "1KB"
 params = {probe_interval = "400ms"}`})
 
-	_, _, stderr := execute(t, "advise", "--scenario", "s.toml", "--theory")
+	_, stdout, stderr := execute(t, "advise", "--scenario", "s.toml", "--theory")
 	for kind, phrase := range map[note.Kind]string{
 		note.General: "the numbers on the edges of the graph file are ignored",
-		note.Model:   "Serf refuses an event",
 		note.Unused:  "--size has no effect",
 		note.Graph:   "line 1 was read as a header",
 		note.Latency: "--latency world: ",
@@ -168,6 +167,11 @@ params = {probe_interval = "400ms"}`})
 	} {
 		assert.Equal(t, 1, strings.Count(stderr, phrase), "kind %d in %s", kind, stderr)
 	}
+
+	const modelNote = "Serf refuses an event"
+	unwrapped := strings.Join(strings.Fields(stdout), " ")
+	assert.Equal(t, 1, strings.Count(unwrapped, modelNote), "a note on the model is a warning in %s", stdout)
+	assert.NotContains(t, stderr, modelNote)
 
 	_, _, stderr = execute(t, "advise", "--membership", "swim", "-n", "30", "--theory")
 	assert.Empty(t, stderr, "advise sets the length of its runs")

@@ -44,9 +44,13 @@ func dskitNotes(v param.Values, w gossip.Workload) (notes []string) {
 		return nil
 	}
 
-	if w.LosesPackets || w.CutsUDP { // the model leaves out dskit's transport
-		notes = append(notes, "probes and gossip use UDP, but Loki and Mimir send them over TCP, so these results of "+
-			"packet loss or blocked UDP do not carry over to them")
+	// The model leaves out dskit's transport.
+	const overTCP = "probes and gossip use UDP, but Loki and Mimir send them over TCP, so "
+	if w.LosesPackets {
+		notes = append(notes, overTCP+"these results of packet loss do not carry over to them")
+	}
+	if w.CutsUDP {
+		notes = append(notes, overTCP+"a cut on udp cannot affect them, and these results do not apply")
 	}
 
 	hasFixedProbes := v.Duration("interval") == 5*time.Second && v.Duration("timeout") == 2*time.Second &&

@@ -244,12 +244,3 @@ func TestAPauseInASmallPoolGetsABearableDetectionTime(t *testing.T) {
 	assert.Equal(t, 5*time.Second, a.Recommended.Settings.Interval) // the interval alone would have to be 25s
 	assert.Equal(t, 5, a.Recommended.Settings.Retransmit)
 }
-
-func TestTheNotesOfAdviceConsiderTheLoss(t *testing.T) {
-	loki, err := scenario.LookupPreset("loki")
-	require.NoError(t, err)
-
-	a, err := Run(t.Context(), Question{Nodes: 7, Preset: loki, Loss: 0.01}, Options{Theory: true})
-	require.NoError(t, err)
-	assert.Contains(t, strings.Join(a.Notes.Strings(), "\n"), "Loki and Mimir send them over TCP")
-}

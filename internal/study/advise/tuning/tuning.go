@@ -53,10 +53,11 @@ type Advice struct {
 	Notes note.List `json:"-"` // the notes on the scenario, and on settings and faults that do nothing
 
 	net           *network
-	theory        bool    // see Options.Theory
-	hasNoRemedy   bool    // no settings prevent the pool deaths of the incident
-	isMutual      bool    // the nodes of Repair, which the pool declares dead, list the others as dead too
-	detectLimitMS float64 // the longest detection time that the search for a remedy allowed
+	modelNotes    note.List // the notes on where the model differs from the real system; Warnings has them
+	theory        bool      // see Options.Theory
+	hasNoRemedy   bool      // no settings prevent the pool deaths of the incident
+	isMutual      bool      // the nodes of Repair, which the pool declares dead, list the others as dead too
+	detectLimitMS float64   // the longest detection time that the search for a remedy allowed
 }
 
 // maxAttempts is the number of candidates whose checks may fail before the search gives up.
@@ -83,7 +84,8 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	}
 
 	a = n.newAdvice(o)
-	a.Notes = whole.Notes.StartingWith(note.Graph, note.Latency, note.Param, note.Refused)
+	a.modelNotes = whole.Notes.Only(note.Model)
+	a.Notes = whole.Notes.Without(note.Model).StartingWith(note.Graph, note.Latency, note.Param, note.Refused)
 	for _, sentence := range q.unusedNotes() {
 		a.Notes.Add(note.Note{Text: sentence, Kind: note.Unused, Importance: note.Warning})
 	}

@@ -42,6 +42,10 @@ func (a *Advice) describeChanges() error {
 func (a Advice) warnings() []string {
 	final := a.final()
 	warnings := []string{}
+	for _, n := range a.modelNotes {
+		warnings = append(warnings, text.Capitalized(n.String())+".")
+	}
+
 	if !a.Start.Fits {
 		warnings = append(warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
 			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
