@@ -9,7 +9,6 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/membership/swim"
-	"gossip/internal/study/experiment"
 )
 
 // Settings are the parameters of swim that memberlist, Consul or Loki have too. Their JSON has the values as --param
@@ -65,14 +64,6 @@ func settingsOf(protocol *gossip.Protocol) (s Settings) {
 		*field, _ = strconv.Atoi(values[fullName(name)])
 	}
 	return s
-}
-
-func presetSettings(name string) (Settings, error) {
-	design, err := experiment.ParseDesign("--preset", name)
-	if err != nil {
-		return Settings{}, err
-	}
-	return settingsOf(design.Points[0].Setup.Protocol), nil
 }
 
 // value returns the value of a parameter in a form that --param, Consul and Loki all read.

@@ -8,25 +8,28 @@ import (
 	"strings"
 )
 
-// system is a product that is built on memberlist, and that lets its users change some of the settings.
+// system is memberlist, or a product that is built on it and that lets its users change some of the settings.
 type system struct {
-	name     string
-	defaults string // the preset with the values that need no configuration
-	block    string // the name of the block in the configuration file
-	isYAML   bool   // the configuration is Loki's YAML, and not Consul's HCL
+	name   string
+	block  string // the name of the block in the configuration file
+	caveat string // a warning that accompanies the block; may be empty
+	isYAML bool   // the configuration is Loki's YAML, and not Consul's HCL
 
-	isLibrary bool // the users call memberlist themselves, so they can change every setting
+	isLibrary bool // the users call memberlist themselves, so they can change every setting, and have no block
 }
 
 // systemOf returns the system that a preset models.
 func systemOf(preset string) system {
 	switch preset {
 	case "loki":
-		return system{name: "Loki", defaults: preset, block: "memberlist", isYAML: true}
+		return system{name: "Loki", block: "memberlist", isYAML: true}
+	case "consul-lan":
+		return system{name: "Consul", block: "gossip_lan"}
 	case "consul-wan":
-		return system{name: "Consul", defaults: preset, block: "gossip_wan"}
+		const caveat = "The block is only for Consul; Nomad has none of these settings." // this preset models both
+		return system{name: "Consul", block: "gossip_wan", caveat: caveat}
 	}
-	return system{name: "Consul", defaults: DefaultPreset, block: "gossip_lan", isLibrary: preset != DefaultPreset}
+	return system{name: "memberlist", isLibrary: true}
 }
 
 // key returns the key of a changed setting in the configuration file, or "" if the file has none.

@@ -45,7 +45,7 @@ type Advice struct {
 	Changes     []Change `json:"changes"`     // the changes from Start to Recommended or Closest
 
 	// ConsulConfig is a block in HCL with the values of Recommended or Closest that differ from Consul's defaults. For
-	// the preset loki, LokiConfig has such a block in YAML instead.
+	// the preset loki, LokiConfig has such a block in YAML instead. The library memberlist gets neither.
 	ConsulConfig string   `json:"consul_config"`
 	LokiConfig   string   `json:"loki_config,omitempty"`
 	Warnings     []string `json:"warnings"`
@@ -115,8 +115,8 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	if n.unmodeled != nil {
 		a.dropPredictions()
 	}
-	err = a.describeChanges()
-	return a, err
+	a.describeChanges()
+	return a, nil
 }
 
 // assessor predicts what settings achieve, simulates them, and compares the result with the goals.

@@ -134,7 +134,10 @@ func TestConsulConfig(t *testing.T) {
 	a, err := Run(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	assert.Equal(t, "gossip_wan {\n  suspicion_mult = 4\n  gossip_interval = \"1s\"\n}\n", a.ConsulConfig)
-	assert.Equal(t, []string{"The figures assume IndirectChecks = 5, which Consul cannot set; it uses 3."}, a.Warnings)
+	assert.Equal(t, []string{
+		"The figures assume IndirectChecks = 5, which Consul cannot set; it uses 3.",
+		"The block is only for Consul; Nomad has none of these settings.",
+	}, a.Warnings)
 }
 
 func TestVerdicts(t *testing.T) {

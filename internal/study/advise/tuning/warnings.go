@@ -9,33 +9,32 @@ import (
 )
 
 // describeChanges sets Changes, the block of configuration, and Warnings.
-func (a *Advice) describeChanges() error {
+func (a *Advice) describeChanges() {
 	y := a.net.system
-	defaults, err := presetSettings(y.defaults)
-	if err != nil {
-		return err
-	}
-
 	final := a.final().Settings
 	a.Changes = final.changesFrom(a.Start.Settings)
 	a.Warnings = a.warnings()
-	if len(a.Changes) == 0 {
-		return nil
+	if len(a.Changes) == 0 || y.isLibrary {
+		return
 	}
 
-	configured := final.changesFrom(defaults)
-	if y.isYAML {
-		a.LokiConfig = y.config(configured)
-	} else {
-		a.ConsulConfig = y.config(configured)
-	}
+	configured := final.changesFrom(a.net.preset)
 	for _, c := range configured {
 		if y.key(c) == "" {
 			a.Warnings = append(a.Warnings, fmt.Sprintf("The figures assume %s = %s, which %s cannot set; it uses %s.",
 				cmp.Or(c.Memberlist, c.Param), c.New, y.name, c.Old))
 		}
 	}
-	return nil
+
+	block := y.config(configured)
+	if y.isYAML {
+		a.LokiConfig = block
+	} else {
+		a.ConsulConfig = block
+	}
+	if block != "" && y.caveat != "" {
+		a.Warnings = append(a.Warnings, y.caveat)
+	}
 }
 
 // warnings returns the risks of the starting point and of the final settings.
