@@ -48,6 +48,9 @@ func (y system) nameOf(c Change) string {
 	return cmp.Or(y.key(c), c.Param)
 }
 
+// nameOfField returns the name by which the users of the system know the only field of s that is not zero.
+func (y system) nameOfField(s Settings) string { return y.nameOf(s.changesFrom(Settings{})[0]) }
+
 // canChange reports whether the users of the system can change the old settings into the new ones.
 func (y system) canChange(old, changed Settings) bool {
 	isFixed := func(c Change) bool { return y.key(c) == "" }

@@ -3,9 +3,12 @@ package tuning
 import (
 	"cmp"
 	"fmt"
+	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/core/param"
 )
 
 // describeChanges sets Changes, the block of configuration, and Warnings.
@@ -63,12 +66,44 @@ func (a Advice) warnings() []string {
 		warnings = append(warnings, "Each user event or other broadcast will also cost "+text.Rounded(growth)+
 			" times as many copies.")
 	}
+	if warning := a.rejoinWarning(); warning != "" {
+		warnings = append(warnings, warning)
+	}
 	return warnings
 }
 
+// rejoinWarning says what it takes for the pool to heal after a long outage. It returns "" if the system does that by
+// itself. A replay that has healed is no reason to omit it, because the next outage may be longer.
+func (a Advice) rejoinWarning() string {
+	const risk = "a long outage splits the pool permanently."
+	y := a.net.system
+	final := a.final().Settings
+
+	switch {
+	case final.Reconnect == 0:
+		return "With " + y.nameOfField(Settings{Reconnect: time.Second}) + " at 0s, " + risk
+	case y.isLibrary:
+		return "The figures assume that your program calls Join for a dead member every " + final.value("reconnect") +
+			", which memberlist does not do by itself. Without that, " + risk
+	}
+	return ""
+}
+
+// helmNotes returns a note if the starting point has Loki's default for rejoining, which many installations replace.
+func (n *network) helmNotes() []note.Note {
+	_, isGiven := param.ByName(n.question.Params)[fullName("reconnect")]
+	if !n.system.isYAML || isGiven {
+		return nil
+	}
+	return []note.Note{{
+		Text: "rejoin_interval is 0s by default, because rejoining is expensive with many seed nodes, but recent " +
+			"Helm charts set it to 60s (Mimir) or 90s (Loki)",
+		Hint: "give your value, like --param rejoin_interval=90s",
+	}}
+}
+
 func (a Advice) refutationWarning() string {
-	change := Settings{Retransmit: 1}.changesFrom(Settings{})[0] // only its names matter
-	setting := a.net.system.nameOf(change)
+	setting := a.net.system.nameOfField(Settings{Retransmit: 1})
 	return "Refutations often fail to reach all nodes in time, so any pause that causes a suspicion risks a false " +
 		"alarm. More retransmissions (" + setting + ") reduce that risk."
 }

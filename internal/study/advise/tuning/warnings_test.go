@@ -3,8 +3,10 @@ package tuning
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestAdviceForLokiHasTheCaveatsOfTheModel(t *testing.T) {
@@ -29,6 +31,51 @@ func TestAdviceForLokiHasTheCaveatsOfTheModel(t *testing.T) {
 		assert.Contains(t, out, c.caveat, name)
 		assert.Contains(t, strings.Join(a.Warnings, " "), c.caveat, name)
 		assert.Equal(t, 1, strings.Count(out, overTCP), name)
-		assert.Empty(t, a.Notes, name)
+		assert.NotContains(t, strings.Join(a.Notes.Strings(), " "), overTCP, name)
 	}
+}
+
+func TestAnOutageOfLokiThatHealsStillNamesRejoinInterval(t *testing.T) {
+	t.Parallel()
+	a, out := advised(t, Question{Nodes: 7, Preset: preset(t, "loki"), Faults: []string{"cut 7 <-> rest for 40s"}})
+	assert.Positive(t, a.Start.Incident.Outcome.PoolDeaths)
+	assert.False(t, a.StaysSplit)
+	assert.Contains(t, out, "With rejoin_interval at 0s, a long outage splits the pool permanently.")
+	assert.Contains(t, a.Warnings, a.rejoinWarning())
+}
+
+func TestTheWarningAboutRejoining(t *testing.T) {
+	t.Parallel()
+	const risk = ", a long outage splits the pool permanently."
+	for _, c := range []struct {
+		preset    string
+		reconnect time.Duration
+		want      string
+	}{
+		{"loki", 0, "With rejoin_interval at 0s" + risk},
+		{"loki", time.Minute, ""},
+		{"consul-lan", rejoinInterval, ""},
+		{"memberlist-local", 0, "With swim_reconnect at 0s" + risk},
+		{"memberlist-local", rejoinInterval, "The figures assume that your program calls Join for a dead member " +
+			"every 30s, which memberlist does not do by itself. Without that" + risk},
+	} {
+		a := Advice{
+			Recommended: &Result{Settings: Settings{Reconnect: c.reconnect}},
+			net:         &network{system: systemOf(c.preset)},
+		}
+		assert.Equal(t, c.want, a.rejoinWarning(), c)
+	}
+}
+
+func TestOnlyLokisDefaultForRejoiningGetsTheNoteOnHelm(t *testing.T) {
+	t.Parallel()
+	notes := func(name, params string) string {
+		q := Question{Nodes: 7, Preset: preset(t, name), Params: paramsOf(params)}
+		a, err := Run(t.Context(), q, Options{Theory: true})
+		require.NoError(t, err)
+		return strings.Join(a.Notes.Strings(), "\n")
+	}
+	assert.Contains(t, notes("loki", ""), "many seed nodes, but recent Helm charts set it to 60s (Mimir) or 90s (Loki)")
+	assert.Empty(t, notes("loki", "rejoin_interval=0s"))
+	assert.Empty(t, notes("consul-lan", ""))
 }
