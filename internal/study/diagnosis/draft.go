@@ -15,7 +15,7 @@ import (
 type Draft struct {
 	Incident  int      `json:"incident"`
 	Command   string   `json:"command"`
-	Arguments []string `json:"arguments"` // the words of the command after "simulate"; gossip advise takes them too
+	Arguments []string `json:"arguments"` // the words of the command after "simulate"
 	Nodes     []string `json:"nodes"`     // the names of the nodes 1, 2 and so on
 
 	// FailedProbes is what the logs have for the time that the draft covers. With all logs, the metric failed_probes of
@@ -67,6 +67,9 @@ func (r *Report) AddDraft(ctx context.Context) error {
 
 func (p plan) arguments(size int, faults ...string) []string {
 	arguments := []string{"--preset", p.preset, "-n", strconv.Itoa(size), "--latency", p.latency}
+	if p.presetParam != "" {
+		arguments = append(arguments, "--param", p.presetParam)
+	}
 	for _, fault := range faults {
 		arguments = append(arguments, "--fault", fault)
 	}

@@ -23,7 +23,7 @@ func (i *Incident) writeDraft(page text.Page, d *Draft) {
 	writeParagraph(page, strings.Join(i.draftRemarks(d), " "))
 }
 
-// draftRemarks says how to check a draft, and how far to trust it.
+// draftRemarks says how to check a draft, how far to trust it, and what to do next.
 func (i *Incident) draftRemarks(d *Draft) (sentences []string) {
 	// The count needs all logs. And a simulation of crashes alone shows detection times instead of failed_probes.
 	wasRunning := func(c Culprit) bool { return c.Kind != Crashed && c.Kind != Restarted }
@@ -40,7 +40,7 @@ func (i *Incident) draftRemarks(d *Draft) (sentences []string) {
 	if hasLoss && i.plan.hasOnlyTCP {
 		sentences = append(sentences, "Loki and Mimir gossip over TCP, so a replay of their loss is rough.")
 	}
-	return append(sentences, "gossip advise takes the same flags.")
+	return append(sentences, i.plan.howToTune)
 }
 
 // nodeLegend says which members the first nodes of a draft are.
