@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -45,8 +46,8 @@ Nodes that are already in DIR/public-keys keep their keys, so you can repeat the
   gossip node --id 1 --listen 127.0.0.1:9001 --signed \
     --signing-key keys/node-1.key --public-keys keys/public-keys`,
 		Args: wants("the name of a directory"),
-		RunE: func(_ *cobra.Command, args []string) error {
-			result, err := createKeys(args[0], nodes)
+		RunE: func(cmd *cobra.Command, args []string) error {
+			result, err := createKeys(cmd.Context(), args[0], nodes)
 			if err != nil {
 				return problem.Wrap(err, "create keys in %q", args[0]).
 					WithHint("choose a directory that is new, or that this command has written")
@@ -62,7 +63,7 @@ Nodes that are already in DIR/public-keys keep their keys, so you can repeat the
 }
 
 // createKeys creates the keys of those nodes from 1 to nodes that the file of public keys in dir does not list yet.
-func createKeys(dir string, nodes int) (createKeysResult, error) {
+func createKeys(ctx context.Context, dir string, nodes int) (createKeysResult, error) {
 	r := createKeysResult{Directory: dir, PublicKeys: filepath.Join(dir, "public-keys"), Created: []int{}}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return r, err
@@ -78,6 +79,9 @@ func createKeys(dir string, nodes int) (createKeysResult, error) {
 	}
 
 	for id := 1; id <= nodes; id++ {
+		if err := ctx.Err(); err != nil {
+			return r, err
+		}
 		if listed[gossip.NodeID(id)] {
 			continue
 		}

@@ -27,6 +27,7 @@ func TestInterruptedAtAPipe(t *testing.T) {
 			"graph":             {"simulate", "file", path},
 			"graph to describe": {"describe-topology", "file", path},
 			"trace":             {"replay", path},
+			"data to reproduce": {"reproduce", "learning", "--data", path},
 		} {
 			t.Run(name, func(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
@@ -42,6 +43,37 @@ func TestInterruptedAtAPipe(t *testing.T) {
 	require.NoError(t, err)
 	defer writer.Close()
 	t.Run("nobody writes", wait)
+}
+
+func TestInterruptedAtStandardInput(t *testing.T) {
+	t.Parallel()
+	for _, args := range [][]string{{"set", "-"}, {"diagnose", "-"}, {"maelstrom"}} {
+		t.Run(args[0], func(t *testing.T) {
+			in, writer := io.Pipe()
+			defer writer.Close()
+			s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": t.TempDir()})
+			s.in = in
+
+			ctx, cancel := context.WithCancel(t.Context())
+			go func() {
+				_, _ = writer.Write([]byte("a")) // returns when the command reads, which then waits for the rest
+				cancel()
+			}()
+			root := newRootCommand(newCLI(s.streams), commandGroups(args))
+			root.SetArgs(args)
+			assert.ErrorIs(t, root.ExecuteContext(ctx), context.Canceled)
+		})
+	}
+}
+
+func TestCreatingKeysCanBeInterrupted(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	dir := t.TempDir()
+	_, err := createKeys(ctx, dir, 4)
+	assert.ErrorIs(t, err, context.Canceled)
+	assert.NoFileExists(t, filepath.Join(dir, "public-keys"))
 }
 
 func TestAnExportReplacesAnEarlierOne(t *testing.T) {

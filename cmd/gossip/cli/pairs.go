@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"io"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/crdt"
 	"gossip/internal/files/textfile"
+	"gossip/internal/real/spool"
 )
 
 // maxPairLine is the maximum length of an input line of "set -", in bytes. It is generous, so that a value that is
@@ -45,13 +45,24 @@ func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
 	}
 }
 
-// countPairs checks the input of "set -", and returns the number of its writes.
-func countPairs(ctx context.Context, in io.Reader) (total int, _ error) {
-	err := readPairs(in, func(int, crdt.Write) error {
-		total++
-		return ctx.Err()
+// pairInput is the checked input of "set -", which can be read again.
+type pairInput struct {
+	spool.Spool
+	writes int // the number of writes in the input
+}
+
+// checkPairs reads and checks the whole input of "set -". The caller must close the result.
+func checkPairs(in io.Reader) (*pairInput, error) {
+	input := new(pairInput)
+	err := readPairs(io.TeeReader(in, input), func(int, crdt.Write) error {
+		input.writes++
+		return nil
 	})
-	return total, err
+	if err != nil {
+		input.Close()
+		return nil, err
+	}
+	return input, nil
 }
 
 // parsePair parses an input line of "set -", which has a key and a value.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
@@ -36,7 +37,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			opts.Seed = seed.Value
 			opts.Memory = proc.LimitHeap()
-			if err := readSpambase(&opts, dataPath, args); err != nil {
+			if err := readSpambase(cmd.Context(), &opts, dataPath, args); err != nil {
 				return err
 			}
 			tables, err := findTables(args, opts)
@@ -91,7 +92,7 @@ func checkReproducePlot(figure *figureOptions, tables []reproduce.Table, dataPat
 
 // readSpambase reads the file of --data into opts. names lists the experiments to run, and is empty for all of them.
 // The flag is refused if none of these experiments uses the data.
-func readSpambase(opts *reproduce.Options, path string, names []string) (err error) {
+func readSpambase(ctx context.Context, opts *reproduce.Options, path string, names []string) (err error) {
 	if path == "" {
 		return nil
 	}
@@ -105,7 +106,8 @@ func readSpambase(opts *reproduce.Options, path string, names []string) (err err
 		return problem.Usagef("--data applies only to the experiments %s", text.And(withData)).WithHint("omit it")
 	}
 
-	opts.Spambase, err = reproduce.ReadSpambase(path)
+	read := func() (*reproduce.Spambase, error) { return reproduce.ReadSpambase(path) }
+	opts.Spambase, err = parallel.Interruptible(ctx, read) // reading from a pipe may block
 	return err
 }
 

@@ -3,11 +3,11 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -16,7 +16,6 @@ import (
 	"gossip/internal/live/load"
 	"gossip/internal/live/observe"
 	"gossip/internal/real/client"
-	"gossip/internal/real/spool"
 )
 
 func newSetCommand(c *cli) *cobra.Command {
@@ -149,14 +148,12 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 
 // runSetLines sends each line of standard input as a write, for "set -".
 func runSetLines(ctx context.Context, c *cli, node string) error {
-	// Check all lines before the first write, so that a bad line changes nothing. The spool keeps the input, so that
-	// it can be read again for the writes.
-	var input spool.Spool
-	defer input.Close()
-	total, err := countPairs(ctx, io.TeeReader(c.in, &input))
+	// Check all lines before the first write, so that a bad line changes nothing. A terminal or a pipe may block.
+	input, err := parallel.Interruptible(ctx, func() (*pairInput, error) { return checkPairs(c.in) })
 	if err != nil {
 		return err
 	}
+	defer input.Close()
 
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
@@ -173,7 +170,7 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 			return origin.Set(ctx, writes)
 		},
 		progress: func(applied int) {
-			show("%s of %s accepted", text.Thousands(applied), text.Count(total, "write"))
+			show("%s of %s accepted", text.Thousands(applied), text.Count(input.writes, "write"))
 		},
 	}
 
