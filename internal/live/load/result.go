@@ -171,6 +171,9 @@ func (r Result) WriteText(p text.Page) error {
 		t.Row("module", r.Module)
 	}
 	t.Row("load", r.load)
+	if r.Interrupted {
+		t.Row("", "interrupted: the figures cover only the messages so far")
+	}
 	t.Row("accepted", accepted)
 	t.Row("delivered", delivered)
 

@@ -22,6 +22,12 @@ func TestResultsOfOneNode(t *testing.T) {
 	assert.Contains(t, out.String(), "; 0 of 1 message reached all 1 node\n")
 }
 
+func TestAnInterruptedResultSaysSo(t *testing.T) {
+	var out strings.Builder
+	require.NoError(t, Result{Interrupted: true}.WriteText(text.Page{Writer: &out}))
+	assert.Contains(t, out.String(), "interrupted: the figures cover only the messages so far\n")
+}
+
 func TestLatency(t *testing.T) {
 	l := newLatency([]float64{1, 2, 3, 4})
 	assert.Equal(t, []float64{2, 4, 4}, []float64{*l.P50, *l.P99, *l.Max})
