@@ -157,12 +157,14 @@ func failures() map[string]failure {
 // TestMistakesAreNamed runs each failing test in a process of its own, because a failure cannot be undone.
 func TestMistakesAreNamed(t *testing.T) {
 	const variable = "GOSSIP_TEST_MISTAKE"
+	all := failures()
+	maps.Copy(all, failuresWithoutMessages())
 	if name := os.Getenv(variable); name != "" {
-		failures()[name].test(t)
+		all[name].test(t)
 		return
 	}
 
-	for name, f := range failures() {
+	for name, f := range all {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			cmd := exec.Command(os.Args[0], "-test.run=^TestMistakesAreNamed$", "-test.short")

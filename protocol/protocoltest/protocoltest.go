@@ -27,8 +27,28 @@ import (
 //     it can never rebuild, and drops the parts of messages that the node has forgotten;
 //   - a Reliable protocol reaches all nodes in random schedules of lost links, crashes and restarts.
 //
-// Later releases may find more mistakes.
+// Later releases may find more mistakes. For a protocol that spreads no messages, use [CheckWithoutMessages].
 func Check(t *testing.T, p protocol.Protocol, variants ...string) {
+	t.Helper()
+	runSuite(t, gossiptest.CheckProtocol, p, variants)
+}
+
+// CheckWithoutMessages is like [Check], for a protocol that spreads no messages because it keeps its data in its own
+// packets, such as a vote or an average.
+//
+// In place of the checks of messages, topics and parts, CheckWithoutMessages fails unless
+//
+//   - the nodes send packets of the protocol's Kinds, and no copy or part of a message;
+//   - lost, repeated and reordered packets, broken links, crashes and restarts cause no panic;
+//   - the nodes come to rest, or the protocol has a Setup.Interval or is Endless.
+//
+// It does not know what the protocol computes, and so cannot check the result.
+func CheckWithoutMessages(t *testing.T, p protocol.Protocol, variants ...string) {
+	t.Helper()
+	runSuite(t, gossiptest.CheckWithoutMessages, p, variants)
+}
+
+func runSuite(t *testing.T, suite gossiptest.ProtocolCheck, p protocol.Protocol, variants []string) {
 	t.Helper()
 	t.Cleanup(func() { suggestCheckMembership(t, p) })
 	row, err := scenario.DeclareProtocol(p)
@@ -39,7 +59,7 @@ func Check(t *testing.T, p protocol.Protocol, variants ...string) {
 		stopAtError(t, sim.Try(gossiptest.NewProtocol(t, row, variant)))
 	}
 
-	t.Run(p.Name, func(t *testing.T) { gossiptest.CheckProtocol(t, row, variants...) })
+	t.Run(p.Name, func(t *testing.T) { suite(t, row, variants...) })
 }
 
 // defaults is the variant without parameters.

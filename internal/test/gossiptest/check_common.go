@@ -36,6 +36,12 @@ func checkDeterminism(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		for attempts := 0; attempts < 10 && s.transcript.Len() <= minLength; attempts++ {
 			s.run(20)
 		}
+
+		// The faults alone can fill the transcript before the first cycle of a slow protocol.
+		if len(s.Sent) == 0 {
+			s.restoreAll()
+			s.ElapseUntil(func() bool { return len(s.Sent) > 0 })
+		}
 		return s.Transcript()
 	}
 
@@ -80,6 +86,7 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.restoreAll()
 	s.publishAt(s.drawNode())
 	s.Elapse(2 * max(time.Second, protocol.MaxInterval(), protocol.Period()))
+	s.ElapseUntil(func() bool { return len(s.codec.examples) > 0 }) // the first packet may wait for a long timer
 
 	// The kinds of the core, other than Relay, are left to the tests of package wire.
 	examples := slices.DeleteFunc(slices.Clone(s.codec.examples), func(e example) bool {

@@ -27,7 +27,8 @@ func partChecks(row gossip.ProtocolInfo) []check {
 // spreadAdvice says what a protocol must do so that a message reaches a second node.
 func spreadAdvice(row gossip.ProtocolInfo) string {
 	if !sendsParts(row) {
-		return "Delivered must spread it"
+		return "Delivered must spread it; " +
+			"if the protocol is not meant to spread messages, test it with protocoltest.CheckWithoutMessages"
 	}
 	return "Delivered must send at least as many different parts as Env.Cut is told are needed, even with few peers, " +
 		"and Receive must pass all parts of a message to Env.Deliver"

@@ -184,11 +184,7 @@ func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n.Elapse(2 * time.Second)
 	n.SetLink(2, 3, false)
 	n.SetLink(2, 3, true)
-	maxPackets := 10_000
-	if protocol.Info().IsAdded {
-		maxPackets *= 1000 // a user's protocol may be wasteful
-	}
-	n.Settle(maxPackets)
+	n.Settle(n.packetLimit(10_000))
 
 	for _, id := range []gossip.NodeID{1, 2} {
 		assert.Zero(t, n.Node(id).Store().Len())

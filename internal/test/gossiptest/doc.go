@@ -5,7 +5,7 @@
 //
 // CheckProtocol and CheckMembership check everything that the core and the drivers expect of a row, which is the entry
 // of a protocol or a membership in the catalog. The tests of package catalog call them for every row, so a protocol in
-// the catalog needs no call of its own. Package protocoltest calls both for users.
+// the catalog needs no call of its own. Package protocoltest calls both for users, and also CheckWithoutMessages.
 //
 // The checks that draw random schedules run two seeds. In a test whose name begins with TestLong, they run the
 // remaining seeds, up to the number that the flag -seeds gives. A failure prints the command that repeats it.

@@ -105,8 +105,17 @@ func (n *Network) startGraph(edges []Edge) {
 	for _, e := range edges {
 		n.Connect(e[0], e[1])
 	}
-	n.Settle(100 * len(edges)) // the nodes reconcile their empty stores
+	n.Settle(n.packetLimit(100 * len(edges))) // the nodes reconcile their empty stores
 	clear(n.Sent)
+}
+
+// packetLimit adapts a limit for Settle to the protocol. A user's protocol may be wasteful, or do all its work in
+// replies to the packets of Start.
+func (n *Network) packetLimit(forBuiltIn int) int {
+	if n.protocol.Info().IsAdded {
+		return 1000 * forBuiltIn
+	}
+	return forBuiltIn
 }
 
 // Protocol returns the protocol of the nodes.

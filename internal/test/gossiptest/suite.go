@@ -28,8 +28,11 @@ func flags() *flag.FlagSet {
 
 var seeds = flags().Int("seeds", 12, "number of random schedules for each check of each variant")
 
-// lingerVariant holds parameters with which the suite also runs every protocol that spreads messages.
+// lingerVariant holds parameters with which the suite also runs every protocol that neither aggregates nor learns.
 const lingerVariant = "linger=30ms"
+
+// ProtocolCheck is the type of CheckProtocol and CheckWithoutMessages.
+type ProtocolCheck = func(t *testing.T, row gossip.ProtocolInfo, variants ...string)
 
 // CheckProtocol runs the conformance suite on a protocol: with its defaults, with lingerVariant if it spreads
 // messages, and with each variant. A variant is a set of parameters in the form "mode=pull k=2".
@@ -91,8 +94,9 @@ const (
 	onlyDefaults
 )
 
-func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
-	s := suite{
+// baseSuite returns the checks that every protocol gets, whatever its goal.
+func baseSuite(row gossip.ProtocolInfo) suite {
+	return suite{
 		checkRow: func(t testing.TB) { checkProtocolRow(t, row) },
 		variants: []string{""},
 		isAdded:  row.IsAdded,
@@ -101,7 +105,10 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 			return NewProtocol(t, row, variant)
 		},
 	}
+}
 
+func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
+	s := baseSuite(row)
 	switch {
 	case row.Aggregates():
 		s.checks = append(s.checks, aggregationChecks(row.Statistic)...)
