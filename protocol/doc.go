@@ -45,8 +45,7 @@
 //
 // # When a run ends
 //
-// A simulated run ends at the latest at --until. With both --until and --messages 0 it lasts that long, so that a
-// protocol can be measured by its own packets. Otherwise the first of these cases that fits the protocol decides:
+// A simulated run ends at the latest at --until. Before that, the first of these cases that fits the protocol decides:
 //
 //  1. Setup.Endless and Setup.GivesUpAfter: nodes cannot tell when they are done, and offer a message for a limited
 //     time. The run ends once no node is Active, and no copy or part is in flight. Without full coverage, GivesUpAfter
@@ -64,6 +63,11 @@
 // overlay has recovered from the faults and the messages have spread: as in case 3 for such a protocol, or else at full
 // coverage. In cases 1 and 4, it then waits for the copies in flight and for the Active nodes. It also ends after 100
 // periods, and at least 100 s, without a delivery or a fault.
+//
+// With --messages 0, a protocol is measured by its own packets. With --until, every protocol then counts as case 4, so
+// the run ends before that time only if no packet is in flight and no timer is set. Without --until, the run ends at
+// once in cases 1 and 2, or after the last fault, and cases 3 and 4 apply as above. Over a membership, the run lasts
+// until --until, or else waits for the protocol only in case 3.
 //
 // Nodes may rebuild a message from each other's parts. So a run that would give up for lack of a node with the message
 // goes on until no node has got a new part for 64 intervals.

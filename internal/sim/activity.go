@@ -26,15 +26,13 @@ type activeNodes struct {
 
 func (a *activeNodes) prepare(s *simulation) {
 	*a = activeNodes{active: a.active, nextCheck: idleRounds * int64(s.cfg.Protocol.RoundLength())}
-	info := s.cfg.Protocol.Info()
-	if !info.SpreadsMessages() {
+	if !s.cfg.Protocol.Info().SpreadsMessages() {
 		return
 	}
 
 	a.endless = s.cfg.Protocol.Endless()
 	a.givesUp = s.cfg.Protocol.GivesUpAfter() > 0
-	_, hasCycles := s.cfg.Protocol.Interval()
-	a.tracked = (hasCycles || info.Waits) && !a.endless
+	a.tracked = s.cfg.Protocol.EndsWhenInactive()
 	if a.tracked {
 		a.active = resized(a.active, s.n)
 		clear(a.active)

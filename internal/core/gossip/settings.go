@@ -154,6 +154,12 @@ func (p *Protocol) Settle() time.Duration { return p.setup.Settle }
 // Endless reports whether nodes keep sending when all of them have every message.
 func (p *Protocol) Endless() bool { return p.setup.Endless }
 
+// EndsWhenInactive reports whether the nodes are done once none is Active, although their timers may go on.
+func (p *Protocol) EndsWhenInactive() bool {
+	_, hasCycles := p.Interval()
+	return (hasCycles || p.Info().Waits) && !p.Endless()
+}
+
 // GivesUpAfter returns how long nodes try to repair a loss; 0 if they have no such limit.
 func (p *Protocol) GivesUpAfter() time.Duration { return p.setup.GivesUpAfter }
 

@@ -160,19 +160,41 @@ func (w *Sweep) noteWarmup(p Point) {
 	}
 }
 
-// noteIdleRuns adds a note if the runs of a point end before anything has happened.
+// noteIdleRuns adds a note if the runs of a point may end before anything has happened.
 func (w *Sweep) noteIdleRuns(p Point) {
-	s := p.Setup
-	isIdle := w.isIdle(p)
-	isStatic := isIdle && !p.HasMembership()
-	switch {
-	case isStatic && !p.actsWithoutMessages():
-		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
-	case isStatic && s.Until == 0:
-		w.addNote("without messages, a run does not wait for the cycles of the nodes; set its length with --until")
-	case isIdle && s.Until == 0 && len(s.Faults) == 0:
-		w.addNote("without messages or faults, a run ends almost at once; set its length with --until")
+	if !w.isIdle(p) {
+		return
 	}
+	if !p.HasMembership() && !p.actsWithoutMessages() {
+		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
+		return
+	}
+
+	waitsForRecovery := p.HasMembership() && len(p.Setup.Faults) > 0
+	if p.Setup.Until > 0 || waitsForRecovery {
+		return
+	}
+	if end := w.earlyEnd(p); end != "" {
+		w.addNote(end + "; set its length with --until")
+	}
+}
+
+// earlyEnd says how a run without messages and without --until ends. It returns "" if the run waits for all packets and
+// timers.
+func (w *Sweep) earlyEnd(p Point) string {
+	protocol := p.Setup.Protocol
+	_, hasCycles := protocol.Interval()
+	switch {
+	case p.actsWithoutMessages() && protocol.EndsWhenInactive() && !w.isReal():
+		return "without messages, a run waits for timers only while a node is Active"
+	case p.HasMembership():
+		return "without messages or faults, a run ends almost at once"
+	case w.isReal() && !hasCycles:
+		return "without messages, a run ends at the first pause between packets"
+	case hasCycles || protocol.Endless():
+		return "without messages, a run does not wait for the cycles of the nodes"
+	}
+	return ""
 }
 
 // isIdle reports whether a point has no messages or writes, although its protocol spreads messages. A point of a sweep

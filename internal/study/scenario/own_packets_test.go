@@ -15,13 +15,16 @@ import (
 
 // notesOfOwnProtocol returns the notes of an experiment with a user's periodic protocol, which has one kind of packet.
 func notesOfOwnProtocol(t *testing.T, kind protocol.Kind, flags, fault string) string {
+	return notesOfSetup(t, protocol.Setup{Interval: time.Second}, kind, flags, fault)
+}
+
+func notesOfSetup(t *testing.T, setup protocol.Setup, kind protocol.Kind, flags, fault string) string {
 	kind.Name = "value"
+	setup.New = func() protocol.Behavior { return protocol.Base{} }
 	row, err := declare.Added(protocol.Protocol{
-		Name:  "mine",
-		Kinds: []*protocol.Kind{&kind},
-		Prepare: func(protocol.Values) (protocol.Setup, error) {
-			return protocol.Setup{New: func() protocol.Behavior { return protocol.Base{} }, Interval: time.Second}, nil
-		},
+		Name:    "mine",
+		Kinds:   []*protocol.Kind{&kind},
+		Prepare: func(protocol.Values) (protocol.Setup, error) { return setup, nil },
 	})
 	require.NoError(t, err)
 
@@ -61,6 +64,14 @@ func TestNotesAboutOwnPackets(t *testing.T) {
 			assert.Contains(t, notes, tc.want, name)
 		}
 	}
+}
+
+// TestLengthWithoutMessages in package sim checks that the runs end as these notes say.
+func TestNotesOnTheLengthWithoutMessages(t *testing.T) {
+	notesOf := func(setup protocol.Setup) string { return notesOfSetup(t, setup, protocol.Kind{}, "--messages 0", "") }
+	assert.Empty(t, notesOf(protocol.Setup{}))
+	assert.Contains(t, notesOf(protocol.Setup{Interval: time.Second}), "only while a node is Active")
+	assert.Contains(t, notesOf(protocol.Setup{Interval: time.Second, Endless: true}), "does not wait for the cycles")
 }
 
 func TestAntiEntropyActsWithoutMessages(t *testing.T) {
