@@ -203,9 +203,6 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 	if err != nil {
 		return Check{}, fmt.Errorf("simulate %s: %w", c.Protocol, err)
 	}
-	if results.Interrupted {
-		return Check{}, ctx.Err()
-	}
 
 	// measured summarizes a metric over all runs that have it, in multiples of unit.
 	measured := func(metric string, unit float64) report.Stat {

@@ -82,9 +82,6 @@ func (c checker) runMore(ctx context.Context, what string, s Simulation, earlier
 	if err != nil {
 		return nil, fmt.Errorf("simulate %s: %w", what, err)
 	}
-	if slices.Contains(made, nil) {
-		return nil, ctx.Err()
-	}
 
 	runs := make([]experiment.Run, len(made))
 	for i, run := range made {
