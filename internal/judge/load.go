@@ -177,7 +177,8 @@ func (h *host) hadSlowReplySince(from time.Duration) bool {
 	})
 }
 
-// weighLoad warns of a high load. It reports whether the run has problems and the load may have caused all of them.
+// weighLoad warns of a high load, and sets r.IsOverloaded. It reports whether the run has problems and the load may
+// have caused all of them.
 func (h *host) weighLoad(r *Result) (isInconclusive bool) {
 	var warning string
 	if h.wasOverloaded(0, h.cfg.Duration) {
@@ -193,7 +194,8 @@ func (h *host) weighLoad(r *Result) (isInconclusive bool) {
 		}
 	}
 
-	if warning != "" {
+	r.IsOverloaded = warning != ""
+	if r.IsOverloaded {
 		r.Warn("%s", warning)
 	}
 	return excused > 0 && excused == len(r.Problems)

@@ -82,6 +82,7 @@ func TestLoad(t *testing.T) {
 			assert.Equal(t, tt.outcome, r.Outcome, r.Problems)
 			assert.Equal(t, tt.outcome == Valid, r.IsValid)
 			assert.Contains(t, reportOf(t, r), "verdict: "+string(tt.outcome))
+			assert.Equal(t, tt.warning != "", r.IsOverloaded)
 			if tt.warning == "" {
 				assert.Empty(t, r.Warnings)
 			} else {

@@ -19,6 +19,8 @@ type Result struct {
 	verdict.Verdict
 	Limits []Check `json:"limits"`
 
+	IsOverloaded bool `json:"overloaded"` // the report warns that the machine was overloaded
+
 	Availability float64     `json:"availability"` // the fraction of the operations that succeeded
 	Rate         Rate        `json:"rate"`
 	Messages     Messages    `json:"messages"`
@@ -172,6 +174,9 @@ func (r *Result) Summary() string {
 	}
 	return string(r.Outcome) + ": " + r.Problems[0].Text
 }
+
+// WasOverloaded reports whether the report warns of the load of the machine.
+func (r *Result) WasOverloaded() bool { return r.IsOverloaded }
 
 // Summarize returns a one-line summary of the result or the error that Run returned.
 func Summarize(r *Result, err error) string {

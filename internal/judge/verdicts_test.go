@@ -346,7 +346,7 @@ func TestReport(t *testing.T) {
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(encoded, &fields))
 	assert.ElementsMatch(t, strings.Fields("valid problems warnings operations values latency_ms final_reads limits "+
-		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms cause"),
+		"availability rate messages down arrivals lost_values shown_value run verdict recovery_ms cause overloaded"),
 		slices.Collect(maps.Keys(fields)))
 }
 

@@ -63,7 +63,7 @@ interrupted = threading.Event()
 class Result:
     grade: str
     reason: str = ""
-    is_inconclusive: bool = False
+    is_inconclusive: bool = False  # the load of the machine may have decided the check
 
 
 @dataclass
@@ -73,17 +73,17 @@ class Submission:
     seed: int
     results: dict[str, Result] = field(default_factory=dict)  # by the name of the check
 
-    def grade(self) -> None:
-        """Makes the checks that have no grade yet."""
+    def grade(self, is_alone: bool = False) -> None:
+        """Makes the checks that have no grade yet. is_alone says that no other check runs meanwhile."""
         try:
-            self.make_open_checks()
+            self.make_open_checks(is_alone)
         except (OSError, subprocess.TimeoutExpired) as error:
             self.conclude_open_checks(Result(NO_GRADE, str(error)))
 
         grades = ", ".join(f"{check} {self.results[check].grade}" for check in CHECKS)
         print(f"{printable(self.source.name)}: {grades}", flush=True)
 
-    def make_open_checks(self) -> None:
+    def make_open_checks(self, is_alone: bool) -> None:
         files = digest(self.source)
         keys = {check: f"{files} {self.seed} {arguments}" for check, arguments in CHECKS.items()}
         self.results = {}
@@ -94,7 +94,7 @@ class Submission:
 
         program = self.build()
         for check in self.open_checks():
-            self.results[check] = self.judge(check, program)
+            self.results[check] = self.judge(check, program, is_alone)
             self.save(check, keys[check])
 
     def open_checks(self) -> list[str]:
@@ -136,7 +136,7 @@ class Submission:
             self.conclude_open_checks(Result(FAIL, f"{build} failed: {error}"))
         return shlex.split(run)
 
-    def judge(self, check: str, program: list[str]) -> Result:
+    def judge(self, check: str, program: list[str], is_alone: bool) -> Result:
         logs = self.reports / check
         shutil.rmtree(logs, ignore_errors=True)
         command = ["gossip", "judge", *shlex.split(CHECKS[check]), "--seed", str(self.seed), "-o", "junit"]
@@ -146,11 +146,14 @@ class Submission:
         if code == 0:
             shutil.rmtree(logs, ignore_errors=True)
             return Result(PASS)
-        reason = read_summary(self.reports / f"{check}.xml")
+        junit = read_junit(self.reports / f"{check}.xml")
+        reason = summary(junit)
         if not reason:  # the judge has not reached a verdict
             error = first_error(self.reports / f"{check}.log").removeprefix("error: ")
             cannot_be_run = '"./node"' in error
             return Result(FAIL if cannot_be_run else NO_GRADE, error or f"exit code {code}")
+        if was_overloaded(junit) and not is_alone:
+            return Result(NO_GRADE, f"the machine was overloaded: {reason}", is_inconclusive=True)
         return Result(GRADES.get(code, NO_GRADE), reason, is_inconclusive=code == INCONCLUSIVE)
 
     def call(self, command: list[str], output: str, errors: str) -> int:
@@ -185,20 +188,29 @@ def digest(directory: Path) -> str:
     return total.hexdigest()
 
 
-def read_summary(junit: Path) -> str:
-    """Returns the line of a JUnit report that says why the test has not passed, or "" if there is none."""
+def read_junit(path: Path) -> ElementTree.Element:
+    """Returns the root of a JUnit report. It is empty if the judge has written no report."""
     try:
-        outcome = ElementTree.parse(junit).find(".//*[@message]")
+        return ElementTree.parse(path).getroot()
     except ElementTree.ParseError:
-        return ""
+        return ElementTree.Element("testsuites")
+
+
+def was_overloaded(junit: ElementTree.Element) -> bool:
+    return junit.find(".//property[@name='overloaded'][@value='true']") is not None
+
+
+def summary(junit: ElementTree.Element) -> str:
+    """Returns the line of a JUnit report that says why the test has not passed, or "" if there is none."""
+    outcome = junit.find(".//*[@message]")
     if outcome is None:
         return ""
 
-    summary = outcome.attrib["message"].removeprefix("invalid: ")
+    message = outcome.attrib["message"].removeprefix("invalid: ")
     quotes = [line.strip() for line in (outcome.text or "").splitlines() if line.startswith("  ")]
     if outcome.tag == "error" and quotes:  # the error quotes the program's output, or the end of its log
-        return f"{summary}: {quotes[-1]}"
-    return summary
+        return f"{message}: {quotes[-1]}"
+    return message
 
 
 def first_error(log: Path) -> str:
@@ -243,10 +255,10 @@ def grade_all(submissions: list[Submission], jobs: int) -> None:
     finally:
         pool.shutdown(cancel_futures=True)
 
-    # The other checks may have been the load that made a check inconclusive, so repeat it alone.
+    # The other checks may have been the load that made a check fail or inconclusive, so repeat it alone.
     for submission in submissions:
         if any(result.is_inconclusive for result in submission.results.values()):
-            submission.grade()
+            submission.grade(is_alone=True)
 
 
 def read_arguments() -> argparse.Namespace:

@@ -22,6 +22,7 @@ import (
 type judgment interface {
 	WriteText(text.Page) error
 	Summary() string
+	WasOverloaded() bool
 }
 
 // junitSuite is a report in JUnit's XML format, with one test.
@@ -32,7 +33,10 @@ type junitSuite struct {
 	Failures int      `xml:"failures,attr"`
 	Errors   int      `xml:"errors,attr"`
 	Skipped  int      `xml:"skipped,attr"`
-	Test     struct {
+
+	Properties []junitProperty `xml:"properties>property"`
+
+	Test struct {
 		Class   string        `xml:"classname,attr"`
 		Name    string        `xml:"name,attr"`
 		Seconds string        `xml:"time,attr"`
@@ -41,6 +45,11 @@ type junitSuite struct {
 		Skipped *junitMessage `xml:"skipped"`
 		Output  *junitMessage `xml:"system-out"`
 	} `xml:"testcase"`
+}
+
+type junitProperty struct {
+	Name  string `xml:"name,attr"`
+	Value bool   `xml:"value,attr"`
 }
 
 type junitMessage struct {
@@ -57,6 +66,8 @@ func (o *judgeOptions) printJUnit(c *cli, result judgment, runErr error) error {
 	}
 
 	suite := junitSuite{Name: "gossip judge", Tests: 1}
+	suite.Properties = []junitProperty{{Name: "overloaded", Value: result != nil && result.WasOverloaded()}}
+
 	test := &suite.Test
 	test.Class = judge.CommandLine(o.Program)
 	test.Name = o.testName()

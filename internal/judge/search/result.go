@@ -146,6 +146,17 @@ func (r *Result) Summary() string {
 	return string(judge.Valid)
 }
 
+// WasOverloaded reports whether the report of the failed or unsettled run warns of the load of the machine.
+func (r *Result) WasOverloaded() bool {
+	var shown *judge.Result
+	if r.Failure != nil {
+		shown = r.Failure.Result
+	} else if r.Unsettled != nil {
+		shown = r.Unsettled.result
+	}
+	return shown != nil && shown.IsOverloaded
+}
+
 // WriteText writes the verdict, and then the failure, the unsettled run, or what was tried.
 func (r *Result) WriteText(p text.Page) error {
 	switch {

@@ -3,6 +3,7 @@ package e2e
 import (
 	"encoding/csv"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -38,8 +39,7 @@ func TestLongGrading(t *testing.T) {
 		return rows
 	}
 
-	checks := regexp.MustCompile(`(?ms)^CHECKS = \{.*?^\}`)
-	write("grade.py", checks.ReplaceAllLiteralString(readText(t, examplesDir+"/grade.py"), quickChecks))
+	write("grade.py", withChecks(t, quickChecks))
 	write("class/=empty/notes.txt", "")
 	write("class/ada/node.py", readText(t, examplesDir+"/flood.py"))
 	write("class/ben/node", "#!/bin/sh\necho started >>"+r.dir+"/starts\necho hello\nexec cat\n")
@@ -67,4 +67,56 @@ func TestLongGrading(t *testing.T) {
 	out, err := r.shell("python3 grade.py class class/results").CombinedOutput()
 	require.Error(t, err)
 	assert.Contains(t, string(out), "RESULTS must be outside of SUBMISSIONS")
+}
+
+// overloadedJudge stands in for gossip. It fails under load, as often as the file "failures" of the submission says,
+// and then passes. The submission "calm" fails without load.
+const overloadedJudge = `#!/bin/sh
+echo run >>../runs
+[ "$(wc -l <../runs)" -gt "$(cat failures)" ] && exit 0
+case $PWD in */calm/program) overloaded=false ;; *) overloaded=true ;; esac
+echo "<testsuites><testsuite><properties><property name='overloaded' value='$overloaded'/></properties>"
+echo "<testcase><failure message='invalid: wrong sum'/></testcase></testsuite></testsuites>"
+exit 3
+`
+
+func TestGradingRepeatsAFailureUnderLoad(t *testing.T) {
+	t.Parallel()
+	python, err := exec.LookPath("python3")
+	if err != nil {
+		t.Skip("python3 is not installed")
+	}
+
+	dir := t.TempDir()
+	write := func(name, content string) {
+		path := filepath.Join(dir, name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		require.NoError(t, os.WriteFile(path, []byte(content), 0o755))
+	}
+	write("bin/gossip", overloadedJudge)
+	write("grade.py", withChecks(t, `CHECKS = {"only": ""}`))
+	for name, failures := range map[string]string{"calm": "1", "unlucky": "1", "wrong": "9"} {
+		write("class/"+name+"/node.py", "")
+		write("class/"+name+"/failures", failures)
+	}
+
+	for range 2 { // the second call finds all grades saved
+		grade := exec.CommandContext(t.Context(), python, "grade.py", "class", "results")
+		grade.Dir = dir
+		grade.Env = append(os.Environ(), "PATH="+dir+"/bin:"+os.Getenv("PATH"))
+		out, err := grade.CombinedOutput()
+		require.NoError(t, err, "%s", out)
+
+		assert.Equal(t, []string{"calm,fail,wrong sum", "unlucky,pass,", "wrong,fail,wrong sum", ""},
+			strings.Split(readText(t, dir+"/results/grades.csv"), "\r\n")[1:])
+		for name, runs := range map[string]int{"calm": 1, "unlucky": 2, "wrong": 2} {
+			assert.Equal(t, strings.Repeat("run\n", runs), readText(t, dir+"/results/"+name+"/runs"), name)
+		}
+	}
+}
+
+// withChecks returns the text of grade.py with other checks.
+func withChecks(t *testing.T, checks string) string {
+	original := regexp.MustCompile(`(?ms)^CHECKS = \{.*?^\}`)
+	return original.ReplaceAllLiteralString(readText(t, examplesDir+"/grade.py"), checks)
 }
