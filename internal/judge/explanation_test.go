@@ -249,3 +249,60 @@ func TestExplanationsReachTheMistake(t *testing.T) {
 		})
 	}
 }
+
+// TestWhoseAcknowledgementEndedTheRetries has a star whose hub n0 sends a value to n1 and n2. The copies to n2 are
+// dropped.
+func TestWhoseAcknowledgementEndedTheRetries(t *testing.T) {
+	t.Parallel()
+	reason := func(isShared bool, maxTries int) string {
+		isAcknowledged := make(map[string]bool) // by the name of the peer; only n0 uses it
+		retries := func(n *testNode, m *testMessage) bool {
+			switch m.Body.Type {
+			case "broadcast":
+				tries := 0
+				n.after(500*time.Millisecond, func() bool {
+					for _, peer := range n.peers {
+						isDone := isAcknowledged[peer] || (isShared && len(isAcknowledged) > 0)
+						if !isDone {
+							n.send(peer, body{"type": "gossip", "message": m.Body.Message})
+						}
+					}
+					tries++
+					return tries < maxTries
+				})
+			case "gossip":
+				n.store(m.Src, m.Body.Message)
+				n.send(m.Src, body{"type": "gossip_ok", "message": m.Body.Message})
+			case "gossip_ok":
+				isAcknowledged[m.Src] = true
+			}
+			return false
+		}
+
+		r := (&trial{behaviors: with(retries), nodes: 3, kind: "star", faults: []string{"cut 1 -> 3 to 3s"},
+			change: func(c *Config) { c.Rate, c.Spec.Seed = 0.25, seedWithOrigin(t, c, 1) }}).result(t)
+		require.Len(t, r.Shown.Missing, 1)
+		return roundTimes(r.Shown.Missing[0].Text)
+	}
+
+	assert.Contains(t, reason(true, 100), "check whether the acknowledgement of this value by n1, at 0.700s, ended "+
+		`the retries to all peers: {"message":1000000,"type":"gossip_ok"}`)
+	assert.NotContains(t, reason(false, 2), "acknowledgement")
+	assert.Contains(t, reason(false, 3), "n0 sent no value here more than 3 times")
+}
+
+// TestOtherPeersAreNotBlamedByChance has nodes that keep track of each peer, and lose values for another reason.
+func TestOtherPeersAreNotBlamedByChance(t *testing.T) {
+	t.Parallel()
+	node := judgetest.Batcher{AckClearsLast: true, Retry: time.Second, Forgets: true}
+	r := (&trial{nodes: 4, kind: "star", change: func(c *Config) {
+		c.Start, c.Rate, c.Recovery, c.Network.Loss = judgetest.Starter(node.Main), 100, 10*time.Second, 0.3
+	}}).result(t)
+
+	require.NotEmpty(t, r.LostValues)
+	for _, v := range r.LostValues {
+		for _, lack := range v.Missing {
+			assert.NotContains(t, lack.Text, "to all peers")
+		}
+	}
+}

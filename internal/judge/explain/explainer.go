@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"sync"
 	"time"
 
 	"gossip/internal/judge/history"
@@ -14,10 +15,12 @@ type Explainer struct {
 	nodes []nodeRecord               // indexed by node ID - 1
 	types map[uint16]*typeRecord     // what the reads showed about each packet type
 	links map[link][]*history.Packet // the packets of each link, ascending by SentAt
-	tries map[link]int               // the cached results of mostTries
+	tries map[channel]int            // the cached results of mostTries
 	isAck map[uint16]bool            // whether each packet type is an acknowledgement; see findAcks
 
-	keepsOvertakenOf map[uint16]bool // the cached results of keepsOvertaken
+	keepsOvertakenOf map[uint16]bool               // the cached results of keepsOvertaken
+	firstAcks        map[sentValue]*history.Packet // the cached results of firstAck
+	retriesAfterAck  func() bool                   // returns the cached result of findRetryAfterAck
 
 	// hidesValues reports whether some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
@@ -78,11 +81,13 @@ func New(h *history.History) *Explainer {
 		nodes: make([]nodeRecord, h.Nodes),
 		types: make(map[uint16]*typeRecord),
 		links: make(map[link][]*history.Packet),
-		tries: make(map[link]int),
+		tries: make(map[channel]int),
 		isAck: make(map[uint16]bool),
 
 		keepsOvertakenOf: make(map[uint16]bool),
+		firstAcks:        make(map[sentValue]*history.Packet),
 	}
+	e.retriesAfterAck = sync.OnceValue(e.findRetryAfterAck)
 	e.indexByNode()
 	e.indexByLink()
 	e.findAcks()

@@ -55,16 +55,25 @@ func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	return 0, false
 }
 
-// mostTries returns the largest number of packets on a link that name the same value. It caches the result in e.tries.
-func (e *Explainer) mostTries(l link) int {
-	if e.tries[l] > 0 {
-		return e.tries[l]
+// channel is the packets of one type on one link.
+type channel struct {
+	link
+	packetType uint16
+}
+
+// mostTries returns the largest number of packets on a channel that name the same value. It caches the result.
+func (e *Explainer) mostTries(c channel) int {
+	if e.tries[c] > 0 {
+		return e.tries[c]
 	}
 
 	// Packets name ranges of values, so count by differences: changes[i] is the number of packets that name value i,
 	// minus the number that name value i-1. The running sum of changes is then the number of packets for each value.
 	changes := make([]int, len(e.h.Adds)+1)
-	for _, p := range e.links[l] {
+	for _, p := range e.links[c.link] {
+		if p.Type != c.packetType {
+			continue
+		}
 		for _, r := range p.NamedValues {
 			changes[r.From]++
 			changes[r.To]--
@@ -74,9 +83,9 @@ func (e *Explainer) mostTries(l link) int {
 	count := 0
 	for _, change := range changes {
 		count += change
-		e.tries[l] = max(e.tries[l], count)
+		e.tries[c] = max(e.tries[c], count)
 	}
-	return e.tries[l]
+	return e.tries[c]
 }
 
 // describeDrops says which copies were dropped, and whether their sender gave up. If the text quotes an
@@ -120,17 +129,23 @@ func (e *Explainer) describeDroppedCopies(f *facts) string {
 	return "all " + text.Thousands(f.drops) + " copies were dropped, the last " + lastDrop
 }
 
-// guessWhySenderGaveUp suggests why the sender of the last dropped copy did not try again: it has a limit on its tries,
-// or it mistook an acknowledgement. If neither seems likely, the result is "". If the text quotes an acknowledgement,
-// it sets f.ack.
+// guessWhySenderGaveUp suggests why the sender of the last dropped copy did not try again: it took the acknowledgement
+// of another peer or of another message for the right one, or it has a limit on its tries. If none of these seems
+// likely, the result is "". If the text quotes an acknowledgement, it sets f.ack.
 func (e *Explainer) guessWhySenderGaveUp(f *facts) string {
 	last := f.dropped
 	sender := int(last.From)
-	if f.tries >= minTriesForLimit && f.tries == e.mostTries(link{last.From, last.To}) {
+	retryDueAt := last.SentAt + max(f.retryInterval, usualRetry)
+	if ack := e.ackOfOtherPeer(last, f.index, retryDueAt); ack != nil {
+		f.ack = ack
+		return fmt.Sprintf("check whether the acknowledgement of this value by %s, at %s, ended the retries to all "+
+			"peers: %s", e.h.SenderName(ack), history.Time(ack.EndedAt), ack.Body)
+	}
+
+	if f.tries >= minTriesForLimit && f.tries >= e.mostTries(channel{link{last.From, last.To}, last.Type}) {
 		return fmt.Sprintf("%s sent no value here more than %d times", e.h.Names.Name(sender), f.tries)
 	}
 
-	retryDueAt := last.SentAt + max(f.retryInterval, usualRetry)
 	ack := e.ackNear(f.node, sender, last.SentAt, retryDueAt)
 	if ack == nil {
 		return ""
