@@ -24,12 +24,11 @@ func (h *host) findCause(r *Result) *explain.Account {
 }
 
 func (h *host) accountOf(r *Result, p verdict.Problem) (explain.Account, bool) {
-	if len(r.StaleReads) > 0 && (p.Kind == verdict.Missing || p.Kind == verdict.WrongSum) {
-		return r.describeStaleReads(), true
-	}
-
 	switch p.Kind {
 	case verdict.Missing:
+		if len(r.StaleReads) > 0 {
+			return r.describeStaleReads(), true
+		}
 		if r.isShownValueLost() {
 			return r.describeSpread(r.spread, r.choice), true
 		}
@@ -41,7 +40,7 @@ func (h *host) accountOf(r *Result, p verdict.Problem) (explain.Account, bool) {
 			return explain.Duplicate(&h.history, index), true
 		}
 	case verdict.WrongSum:
-		return h.accountOfSum(r.Sum, p.Nodes[0])
+		return h.accountOfSum(r, p.Nodes[0])
 	case verdict.Silent:
 		return h.accountOfSilence(p.Nodes)
 	case verdict.NoSuccess:
@@ -60,16 +59,30 @@ func (h *host) accountOfNoSuccess() (explain.Account, bool) {
 	return explain.Account{Text: "The services have refused requests:", Details: []string{errors}}, errors != ""
 }
 
-// accountOfSum explains the final read of a node, if that read is outside the range of the possible sums.
-func (h *host) accountOfSum(sum *verdict.Sum, node int) (explain.Account, bool) {
+// accountOfSum explains the final read of a node, if that read is no possible sum. Wrong contents of a service come
+// before stale reads, because even a current read would then be wrong.
+func (h *host) accountOfSum(r *Result, node int) (explain.Account, bool) {
+	final := h.finalReadOf(node)
+	if account, ok := explain.WrongStore(&h.history, final, r.Sum); ok {
+		if len(r.StaleReads) > 0 {
+			stale := r.StaleReads[0]
+			account.AddDetail("%s also got a stale value: %s", stale.Name, stale.Text)
+		}
+		return account, true
+	}
+
+	if len(r.StaleReads) > 0 {
+		return r.describeStaleReads(), true
+	}
+	return explain.WrongSum(&h.history, final, r.Sum)
+}
+
+// finalReadOf returns the final read of a node, which must have one.
+func (h *host) finalReadOf(node int) *history.Operation {
 	i := slices.IndexFunc(h.history.Operations, func(op *history.Operation) bool {
 		return op.Node == node && isFinalRead(op)
 	})
-	final := h.history.Operations[i]
-	if sum.Min <= final.Count && final.Count <= sum.Max {
-		return explain.Account{}, false
-	}
-	return explain.WrongSum(&h.history, final, sum.Min, sum.Max), true
+	return h.history.Operations[i]
 }
 
 // accountOfSilence explains the silence of the node that stopped writing first. The others may merely wait for it.

@@ -175,7 +175,7 @@ func TestALostUpdateHasItsRequests(t *testing.T) {
 	}
 
 	assert.Regexp(t, `^The nodes agree, but have counted \d+ too little.\n`+
-		`n\d read the key "sum" at \S+ and wrote \d+ at \S+, but n\d had written \d+ in between$`,
+		`n\d read (\d+|nothing) from the key "sum" at \S+ and wrote \d+ at \S+, but n\d had written \d+ in between$`,
 		cause(func(_, to int64) body { return body{"type": "write", "value": to} }))
 	assert.Regexp(t, `^The nodes agree, but have counted \d+ too little.\n`+
 		`\d+ requests got an error such as this one, from lin-kv to n\d at \S+: .*"code":22`,

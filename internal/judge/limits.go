@@ -25,7 +25,7 @@ const (
 	maxBacklog     = 128 << 20
 	packetOverhead = 256
 
-	// maxRecordSize limits the bytes of history.History.Packets. Later packets are counted, but not recorded.
+	// maxRecordSize limits the bytes of history.History.Packets and Calls. Later packets are counted, but not recorded.
 	maxRecordSize = 128 << 20
 	// recordedBodyLength is the longest body, in bytes, that a recorded packet keeps whole; see abridge.
 	recordedBodyLength = 80

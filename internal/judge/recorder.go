@@ -15,14 +15,15 @@ type recorder struct {
 	dropped int   // the number of packets that were dropped
 	bytes   int64 // the total length of the packets that were sent
 
-	packetsSize int               // the bytes of the recorded packets; see maxRecordSize
+	packetsSize int               // the bytes of the recorded packets and calls; see maxRecordSize
 	types       map[string]uint16 // the number of each packet type, from 1; types beyond maxPacketTypes share 0
 
 	readsSize int // the bytes of the recorded read results; see maxReadsSize
 }
 
-// The size in bytes of a history.Packet without its body, and of a history.Range.
+// The size in bytes of a history.Packet and a history.Call without their texts, and of a history.Range.
 const (
+	recordedCallSize   = 176
 	recordedPacketSize = 64
 	recordedRangeSize  = 8
 )
@@ -103,6 +104,25 @@ func (h *host) recordArrival(p *packet) {
 	}
 	h.tick()
 	h.history.Packets[p.historyIndex].EndedAt = h.elapsed()
+}
+
+// recordCall records what a request did in a key-value service. The argument access is nil for other services.
+func (h *host) recordCall(request, reply *packet, access *history.Access) {
+	if access == nil || request.historyIndex < 0 || reply.historyIndex < 0 {
+		return
+	}
+
+	texts := len(access.Key) + len(access.From) + len(access.To) + len(access.Seen) + len(access.Before) +
+		len(access.After)
+	h.network.packetsSize += recordedCallSize + texts
+	h.history.Calls = append(h.history.Calls, history.Call{
+		Node:    request.from.id,
+		Service: h.history.Service(&h.history.Packets[reply.historyIndex]),
+		Request: request.historyIndex,
+		Reply:   reply.historyIndex,
+		At:      h.history.Packets[request.historyIndex].EndedAt,
+		Access:  *access,
+	})
 }
 
 // recordCopy records that a link has duplicated a packet.

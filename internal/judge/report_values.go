@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/history"
+	"gossip/internal/judge/service"
 )
 
 // This file has the parts of the report that explain what happened to values.
@@ -104,29 +105,32 @@ func (r *Result) describeArrivalTime(a explain.Arrival) string {
 // describeUnknownSenders returns sentences about the arrivals whose sender is unknown, if there are any.
 func describeUnknownSenders(arrivals []explain.Arrival) (sentences []string) {
 	unknown := 0
-	service := "" // the first service that an arrival without a sender names
+	source := "" // the first service that an arrival without a sender names
 	for _, a := range arrivals {
 		if a.From == 0 {
 			unknown++
-			service = cmp.Or(service, a.Service)
+			source = cmp.Or(source, a.Service)
 		}
 	}
 
 	if unknown > 0 {
 		sentences = append(sentences, "The sender is unknown for "+text.Count(unknown, "arrival")+".")
 	}
-	if service != "" {
-		sentences = append(sentences, "Values are not followed through a service such as "+service+".")
+	if source != "" {
+		sentences = append(sentences, "Values are not followed through a service such as "+source+".")
 	}
 	return sentences
 }
 
-// describeStaleReads explains wrong final reads by what seq-kv returned.
+// describeStaleReads explains wrong final reads by what a service returned.
 func (r *Result) describeStaleReads() explain.Account {
-	account := explain.Account{
-		Text: "seq-kv gave stale values to " + text.Count(len(r.StaleReads), "node") + ". It may do so until the " +
-			"node changes something there, so write a new, unique value to any key before you read.",
+	name := r.StaleReads[0].service
+	account := explain.Account{Text: name + " gave stale values to " + text.Count(len(r.StaleReads), "node") + "."}
+	if name == service.SeqKV {
+		account.Text += " It may do so until the node changes something there, so write a new, unique value to any " +
+			"key before you read."
 	}
+
 	for _, read := range r.StaleReads[:min(len(r.StaleReads), explain.MaxDetails)] {
 		account.AddDetail("%s: %s", read.Name, read.Text)
 	}

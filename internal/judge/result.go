@@ -124,7 +124,7 @@ func (h *host) result() *Result {
 
 	r.checkLimits(cfg.Limits)
 	r.IsValid = len(r.Problems) == 0
-	r.StaleReads = h.findStaleReads(r.Problems)
+	r.StaleReads = h.findStaleReads(r)
 	isInconclusive := h.weighLoad(r)
 	switch {
 	case isInconclusive:

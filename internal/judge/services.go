@@ -1,13 +1,11 @@
 package judge
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/judge/history"
+	"gossip/internal/judge/explain"
 	"gossip/internal/judge/service"
 	"gossip/internal/judge/verdict"
 )
@@ -30,8 +28,8 @@ func (h *host) callService(in *instance, m *message) {
 		h.recordArrival(p)
 		h.network.backlog.Add(-p.cost)
 
-		caller := service.Caller{Name: in.node.name, At: h.elapsed(), IsPinned: isPinned}
-		body, err := h.network.services.Handle(dest.name, caller, []byte(p.body))
+		caller := service.Caller{Name: in.node.name, IsPinned: isPinned}
+		result, err := h.network.services.Handle(dest.name, caller, []byte(p.body))
 		switch {
 		case errors.Is(err, problem.Invalid): // the service does not know the request
 			h.network.unknownRequests.add(in.node, lineNumber, line)
@@ -39,43 +37,43 @@ func (h *host) callService(in *instance, m *message) {
 			h.fail(in.errorf(problem.HintOf(err), ": %s refuses line %d of its output (%s):\n%s",
 				dest.name, lineNumber, text.Printable(err.Error()), excerpt(line, excerptLength)))
 		default:
-			reply := h.newMessage(dest, h.addresses[in.node.name], string(body))
-			h.launch(h.newPacket(nil, &reply), h.arrive)
+			body := h.newMessage(dest, h.addresses[in.node.name], string(result.Body))
+			reply := h.newPacket(nil, &body)
+			h.recordCall(p, reply, result.Access)
+			h.launch(reply, h.arrive)
 		}
 	})
 }
 
-// StaleRead is an old value that seq-kv returned to a node whose final read is wrong.
+// StaleRead is an old value from a service that has made the final read of a node wrong.
 type StaleRead struct {
 	Node int     `json:"node"`
 	Name string  `json:"name"`
 	AtMS float64 `json:"at_ms"`
 	Text string  `json:"text"`
+
+	service string
 }
 
-// findStaleReads returns the last stale read of each node that has a wrong sum or lacks values.
-func (h *host) findStaleReads(problems []verdict.Problem) (reads []StaleRead) {
-	for _, p := range problems {
+// findStaleReads returns a stale read for each node that has a wrong sum or lacks values because of one.
+func (h *host) findStaleReads(r *Result) (reads []StaleRead) {
+	for _, p := range r.Problems {
 		if p.Kind != verdict.WrongSum && p.Kind != verdict.Missing {
 			continue
 		}
 
 		for _, id := range p.Nodes {
-			name := h.cfg.Names.Name(id)
-			if read, ok := h.network.services.LastStaleRead(name); ok {
+			if call := explain.FindStaleRead(&h.history, h.finalReadOf(id), r.Sum); call != nil {
 				reads = append(reads, StaleRead{
 					Node: id,
-					Name: name,
-					AtMS: text.Milliseconds(read.At),
-					Text: describeStaleRead(read),
+					Name: h.cfg.Names.Name(id),
+					AtMS: text.Milliseconds(call.At),
+					Text: explain.DescribeStaleRead(&h.history, id, call),
+
+					service: call.Service,
 				})
 			}
 		}
 	}
 	return reads
-}
-
-func describeStaleRead(read service.StaleRead) string {
-	return fmt.Sprintf("its %s of the key %s at %s saw %s, but the newest value was %s", read.Type, read.Key,
-		history.Time(read.At), cmp.Or(read.Value, "no such key"), read.Newest)
 }

@@ -12,7 +12,11 @@
 //	reasons := e.Reasons(lost)
 //
 // The other problems of a run need no Explainer. Each has a function that returns an Account of what the history shows:
-// Duplicate, Invention, WrongSum and Silence. Storm and ErrorStorm describe an excess of messages.
+// Duplicate, Invention, WrongStore, WrongSum and Silence. Storm and ErrorStorm describe an excess of messages.
+//
+// The deltas of a counter are small numbers that repeat, so they cannot be followed. WrongStore and WrongSum instead
+// test a few ways in which a counter can go wrong against the numbers in the record. They quote a message only if these
+// numbers confirm its part, because an innocent message misleads more than no message.
 //
 // No verdict depends on this package.
 package explain

@@ -2,30 +2,42 @@ package explain
 
 import (
 	"fmt"
-	"strings"
-	"time"
-
-	"github.com/tidwall/gjson"
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
 )
 
-// This file describes the ways in which an update of a key-value service gets lost.
+// storedKey is a key of a service.
+type storedKey struct{ service, name string }
+
+func keyOf(c *history.Call) storedKey { return storedKey{service: c.Service, name: c.Key} }
 
 // ServiceErrors says how often the services answered with their most frequent error, or returns "" if they sent none.
+// It leaves out that a key was missing before its first write, because correct programs get this error too.
 func ServiceErrors(h *history.History) string {
-	errors := findPackets(h, func(p *history.Packet) bool { return p.IsFromService() && h.TypeName(p) == "error" })
+	isWritten := make(map[storedKey]bool)
+	for _, c := range findCalls(h, func(c *history.Call) bool { return c.After != "" }) {
+		isWritten[keyOf(c)] = true
+	}
 
-	counts := make(map[int64]int) // by the code of the error
-	var example *history.Packet
+	refused := findCalls(h, func(c *history.Call) bool {
+		isEarly := c.Seen == "" && isWritten[keyOf(c)]
+		return c.Code != 0 && !isEarly
+	})
+	return describeErrors(h, refused)
+}
+
+// describeErrors says how many of some refused calls got the most frequent error, and quotes the last of them. It
+// returns "" if there are no calls.
+func describeErrors(h *history.History, refused []*history.Call) string {
+	counts := make(map[int]int) // by the code of the error
+	var example *history.Call
 	most := 0
-	for _, p := range errors {
-		code := gjson.Get(p.Body, "code").Int()
-		counts[code]++
-		if counts[code] > most {
-			most = counts[code]
-			example = p
+	for _, c := range refused {
+		counts[c.Code]++
+		if counts[c.Code] > most {
+			most = counts[c.Code]
+			example = c
 		}
 	}
 	if example == nil {
@@ -33,54 +45,19 @@ func ServiceErrors(h *history.History) string {
 	}
 
 	words := fmt.Sprintf("%s got an error such as this one, from %s to %s at %s: %s", text.Count(most, "request"),
-		h.SenderName(example), h.Names.Name(int(example.To)), history.Time(example.SentAt), example.Body)
+		example.Service, h.Names.Name(example.Node), history.Time(example.At), h.Packets[example.Reply].Body)
 	if h.TruncatedAt > 0 {
 		return "at least " + words
 	}
 	return words
 }
 
-// storedKey is a key of a service.
-type storedKey struct {
-	service int16  // the negative number by which a packet refers to the service
-	name    string // the JSON text of the key
-}
-
-// describeOverwrite describes the first write to a key that another node has written since the writer last read it.
-// It returns "" if there is no such write.
-func describeOverwrite(h *history.History) string {
-	type reader struct {
-		key  storedKey
-		node int16
-	}
-	readAt := make(map[reader]time.Duration)
-	lastWrite := make(map[storedKey]*history.Packet)
-
-	requests := findPackets(h, func(p *history.Packet) bool { return p.IsToService() && p.HasArrived() })
-	sortByArrival(requests)
-	for _, p := range requests {
-		name := gjson.Get(p.Body, "key").Raw
-		if !isWhole(name) {
-			continue
-		}
-		key := storedKey{service: p.To, name: name}
-
-		switch h.TypeName(p) {
-		case "read":
-			readAt[reader{key, p.From}] = p.EndedAt
-		case "write":
-			read, hasRead := readAt[reader{key, p.From}]
-			other := lastWrite[key]
-			if hasRead && other != nil && other.From != p.From && other.EndedAt > read {
-				return fmt.Sprintf("%s read the key %s at %s and wrote %s at %s, but %s had written %s in between",
-					h.SenderName(p), name, history.Time(read), gjson.Get(p.Body, "value").Raw, history.Time(p.EndedAt),
-					h.SenderName(other), gjson.Get(other.Body, "value").Raw)
-			}
-			lastWrite[key] = p
+// findCalls returns the recorded calls that satisfy match, ascending by At.
+func findCalls(h *history.History, match func(*history.Call) bool) (found []*history.Call) {
+	for i := range h.Calls {
+		if c := &h.Calls[i]; match(c) {
+			found = append(found, c)
 		}
 	}
-	return ""
+	return found
 }
-
-// isWhole reports whether a field of a recorded body is present, and has not been shortened.
-func isWhole(field string) bool { return field != "" && !strings.Contains(field, "…") }

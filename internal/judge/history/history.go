@@ -20,6 +20,7 @@ type History struct {
 	Outages    []Outage           // ascending by From
 
 	Packets    []Packet               // ascending by SentAt
+	Calls      []Call                 // the calls whose request and reply are in Packets, ascending by At
 	Services   []string               // the names of the services; see Packet.From
 	DropCauses []string               // the texts of the faults that dropped packets; see Packet.Cause
 	Types      map[uint16]*PacketType // the packet types, by Packet.Type
@@ -110,6 +111,13 @@ func (h *History) NextCrash(node int, after time.Duration) (Crash, bool) {
 		return Crash{}, false
 	}
 	return h.Crashes[i], true
+}
+
+// MustCount reports whether the delta of an add request must be in the final sum of a counter: the node has
+// acknowledged it, and has not crashed since.
+func (h *History) MustCount(add *Operation) bool {
+	_, hasCrashed := h.NextCrash(add.Node, add.BeganAt)
+	return add.Outcome == OK && !hasCrashed
 }
 
 // Outage is a period in which a fault dropped all packets on some links.

@@ -57,6 +57,15 @@ func (s *replicated) handle(_ Caller, r request) (answer, error) {
 	return a, nil
 }
 
+// newestValue returns the value that wins once the replicas have merged.
+func (s *replicated) newestValue(key string) value {
+	a, b := s.replicas[0].entries[key], s.replicas[1].entries[key]
+	if a.stamp > b.stamp {
+		return a.value
+	}
+	return b.value
+}
+
 func (s *replicated) merge(from, to *replica) {
 	for _, key := range from.unsent {
 		if entry := from.entries[key]; entry.stamp > to.entries[key].stamp {

@@ -16,8 +16,7 @@ type sequential struct {
 	newest  int              // the number of the newest version
 	changes []change         // the changes that created the latest versions, oldest first
 
-	seen  map[string]int       // for each caller, the last version that answered it
-	stale map[string]StaleRead // the last stale read of each caller; see Services.LastStaleRead
+	seen map[string]int // for each caller, the last version that answered it
 
 	space *quota
 	rng   *rand.Rand
@@ -34,7 +33,6 @@ func newSequential(space *quota, rng *rand.Rand) *sequential {
 	return &sequential{
 		values: map[string]value{},
 		seen:   map[string]int{},
-		stale:  map[string]StaleRead{},
 		space:  space,
 		rng:    rng,
 	}
@@ -62,30 +60,10 @@ func (s *sequential) handle(caller Caller, r request) (answer, error) {
 	}
 
 	s.seen[caller.Name] = version
-	s.noteStaleness(caller, r, s.valueAt(version, r.key))
 	return a, nil
 }
 
-// noteStaleness records a stale read if the answer was not based on the newest value of the key. Otherwise it clears
-// the caller's last stale read, if that read was of the same key. The argument seen is the value of the key in the
-// version that answered the request.
-func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
-	newest := s.values[r.key]
-	key := excerpt(r.key)
-	isCurrent := seen == newest || (seen != absent && seen.equals(newest))
-	if isCurrent {
-		if s.stale[caller.Name].Key == key {
-			delete(s.stale, caller.Name)
-		}
-		return
-	}
-
-	read := StaleRead{At: caller.At, Type: r.kind, Key: key, Newest: excerpt(newest.canonical())}
-	if seen != absent {
-		read.Value = excerpt(seen.canonical())
-	}
-	s.stale[caller.Name] = read
-}
+func (s *sequential) newestValue(key string) value { return s.values[key] }
 
 // valueAt returns the value that a key has in one of the kept versions. The first change of the key after that version
 // has recorded this value as previous. If there is no such change, the value is the same as in the newest version.

@@ -6,95 +6,113 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"time"
+	"strings"
+	"unicode/utf8"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/judge/history"
 )
+
+// SeqKV is the address of the sequentially consistent store.
+const SeqKV = "seq-kv"
 
 const (
 	linKV  = "lin-kv"
-	seqKV  = "seq-kv"
 	lwwKV  = "lww-kv"
 	linTSO = "lin-tso"
 )
 
 // Names returns the addresses of the services.
-func Names() []string { return []string{linKV, seqKV, lwwKV, linTSO} }
+func Names() []string { return []string{linKV, SeqKV, lwwKV, linTSO} }
 
 // Services holds the state of all services. It is not safe for concurrent use.
 type Services struct {
-	stores     map[string]store
-	sequential *sequential // seq-kv, which is also in stores
-	timestamp  int64       // the next timestamp of lin-tso
+	stores    map[string]store
+	timestamp int64 // the next timestamp of lin-tso
 }
 
 // New returns empty services. The seed decides which version or replica answers a request.
 func New(seed uint64) *Services {
 	space := new(quota)
-	seq := newSequential(space, rand.New(rand.NewPCG(seed, 1)))
 	stores := map[string]store{
 		linKV: newTable(space),
-		seqKV: seq,
+		SeqKV: newSequential(space, rand.New(rand.NewPCG(seed, 1))),
 		lwwKV: newReplicated(space, rand.New(rand.NewPCG(seed, 2))),
 	}
-	return &Services{stores: stores, sequential: seq}
+	return &Services{stores: stores}
 }
 
 // Caller is the node that makes a request.
 type Caller struct {
 	Name string
-	At   time.Duration // the time of the request; it is only copied to StaleRead.At
 
 	// IsPinned makes seq-kv answer from the oldest version that the caller may see, instead of a random one. So the
 	// caller stays at that version as long as its requests change nothing.
 	IsPinned bool
 }
 
-// StaleRead is a request that seq-kv answered from a version in which the key had an older value.
-type StaleRead struct {
-	At                 time.Duration
-	Type               string // the request's type: read, or a cas or write that changed nothing in that version
-	Key, Value, Newest string // excerpts of JSON; Value is "" if the key did not exist yet
+// Reply is the result of a request.
+type Reply struct {
+	Body   []byte          // the JSON of the reply's body
+	Access *history.Access // what the request did with its key; nil for lin-tso
 }
 
-// LastStaleRead returns the last stale read of a caller, unless the caller has since had a current answer for that key.
-func (s *Services) LastStaleRead(caller string) (read StaleRead, ok bool) {
-	read, ok = s.sequential.stale[caller]
-	return read, ok
-}
-
-// Handle answers the request of a caller. Both body and reply are the JSON of a message's body.
+// Handle answers the request of a caller. The argument body is the JSON of a message's body.
 // Unknown fields are ignored, and a missing field counts as null, even msg_id.
 //
 // A missing key and a failed comparison result in a reply of the type error, not in an error of Handle. Handle fails
 // with problem.Invalid if the service does not know the request. It fails with another error if the stores together
 // would exceed 64 MiB.
-func (s *Services) Handle(service string, caller Caller, body []byte) (reply []byte, err error) {
+func (s *Services) Handle(service string, caller Caller, body []byte) (Reply, error) {
 	if !slices.Contains(Names(), service) {
-		return nil, &problem.Error{
+		return Reply{}, &problem.Error{
 			Text: fmt.Sprintf("there is no service %q", service),
 			Hint: "the services are " + text.And(Names()),
 		}
 	}
 	r, err := parseRequest(service, body)
 	if err != nil {
-		return nil, err
+		return Reply{}, err
 	}
 
+	var reply Reply
 	var a answer
 	if service == linTSO {
 		a = answer{Type: "ts_ok", Timestamp: new(s.timestamp)}
 		s.timestamp++
 	} else {
-		a, err = s.stores[service].handle(caller, r)
+		a, reply.Access, err = access(s.stores[service], caller, r)
 		if err != nil {
-			return nil, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
+			return Reply{}, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
 		}
 	}
 
 	a.InReplyTo = json.RawMessage(r.id)
-	return encode(a)
+	reply.Body, err = encode(a)
+	return reply, err
+}
+
+// access passes a request to a store, and describes what the request did with its key.
+func access(s store, caller Caller, r request) (answer, *history.Access, error) {
+	before := s.newestValue(r.key)
+	a, err := s.handle(caller, r)
+	if err != nil {
+		return answer{}, nil, err
+	}
+
+	isCurrent := a.seen == before || (a.seen != absent && a.seen.equals(before))
+	return a, &history.Access{
+		Type:    r.kind,
+		Key:     excerpt(r.key),
+		From:    excerpt(string(r.from)),
+		To:      excerpt(string(r.to)),
+		Code:    a.Code,
+		Seen:    excerpt(string(a.seen)),
+		Before:  excerpt(string(before)),
+		After:   excerpt(string(s.newestValue(r.key))),
+		IsStale: !isCurrent,
+	}, nil
 }
 
 // A request is the body of a message to a service.
@@ -115,6 +133,8 @@ type answer struct {
 	Code      int             `json:"code,omitempty"`
 	Text      string          `json:"text,omitempty"`
 	InReplyTo json.RawMessage `json:"in_reply_to"`
+
+	seen value // the value of the key on which the answer is based
 }
 
 func parseRequest(service string, body []byte) (request, error) {
@@ -156,5 +176,10 @@ func requestsOf(service string) (kinds []string, hint string) {
 {"type": "cas", "key": KEY, "from": VALUE, "to": VALUE}`
 }
 
-// excerpt shortens a key or a value for an error or a report.
-func excerpt(canonical string) string { return text.Excerpt(text.Printable(canonical), 100) }
+// excerpt shortens a key or a value for an error or a report. The result is a copy, so that keeping it does not keep a
+// long value in memory.
+func excerpt(s string) string {
+	const length = 100
+	start := s[:min(len(s), utf8.UTFMax*(length+1))]
+	return strings.Clone(text.Excerpt(text.Printable(start), length))
+}

@@ -26,7 +26,7 @@ func (c client) as(name string) client { return client{c.t, c.services, c.servic
 func (c client) call(format string, args ...any) (a answer) {
 	reply, err := c.services.Handle(c.service, Caller{Name: c.name}, fmt.Appendf(nil, format, args...))
 	require.NoError(c.t, err)
-	require.NoError(c.t, json.Unmarshal(reply, &a))
+	require.NoError(c.t, json.Unmarshal(reply.Body, &a))
 	return a
 }
 
@@ -49,7 +49,7 @@ func TestReplies(t *testing.T) {
 		missing = `{"type":"error","code":20,"text":"key does not exist","in_reply_to":null}`
 		swapped = `{"type":"cas_ok","in_reply_to":null}`
 	)
-	for _, service := range []string{linKV, seqKV} {
+	for _, service := range []string{linKV, SeqKV} {
 		s := New(1)
 		for _, step := range [][2]string{
 			{`{"type":"read","key":1}`, missing},
@@ -72,7 +72,7 @@ func TestReplies(t *testing.T) {
 		} {
 			reply, err := s.Handle(service, Caller{Name: "n0"}, []byte(step[0]))
 			require.NoError(t, err)
-			assert.Equal(t, step[1], string(reply), "%s: %s", service, step[0])
+			assert.Equal(t, step[1], string(reply.Body), "%s: %s", service, step[0])
 		}
 	}
 }
@@ -82,7 +82,7 @@ func TestTimestampsRise(t *testing.T) {
 	for i := range 3 {
 		reply, err := s.Handle(linTSO, Caller{Name: "n" + strconv.Itoa(i)}, []byte(`{"type":"ts","msg_id":5}`))
 		require.NoError(t, err)
-		assert.Equal(t, fmt.Sprintf(`{"type":"ts_ok","ts":%d,"in_reply_to":5}`, i), string(reply))
+		assert.Equal(t, fmt.Sprintf(`{"type":"ts_ok","ts":%d,"in_reply_to":5}`, i), string(reply.Body))
 	}
 }
 
@@ -90,7 +90,7 @@ func TestBadRequests(t *testing.T) {
 	for _, c := range []struct{ service, body, text, hint string }{
 		{linKV, `[]`, "the body of a request to lin-kv is not a JSON object", `{"type": "cas"`},
 		{linKV, `null`, "the body of a request to lin-kv is not a JSON object", `{"type": "cas"`},
-		{seqKV, `{"Type":"read"}`, `a request to seq-kv has no "type"`, `{"type": "read"`},
+		{SeqKV, `{"Type":"read"}`, `a request to seq-kv has no "type"`, `{"type": "read"`},
 		{lwwKV, `{"type":"ts"}`, `lww-kv has no request of the type "ts"`, `{"type": "write"`},
 		{lwwKV, `{"type":3}`, `lww-kv has no request of the type 3`, `{"type": "write"`},
 		{linTSO, `{"type":"read"}`, `lin-tso has no request of the type "read"`, `{"type": "ts"}`},
@@ -108,11 +108,11 @@ func TestLinKVIsNeverStale(t *testing.T) {
 		c.write("x", i)
 		require.Equal(t, i, c.as("n1").read("x"))
 	}
-	assert.Zero(t, client{t, c.services, seqKV, "n0"}.read("x"), "each service has its own keys")
+	assert.Zero(t, client{t, c.services, SeqKV, "n0"}.read("x"), "each service has its own keys")
 }
 
 func TestSeqKVIsStaleButOrdered(t *testing.T) {
-	writer := client{t, New(1), seqKV, "n0"}
+	writer := client{t, New(1), SeqKV, "n0"}
 	reader := writer.as("n1")
 	last, lags := 0, map[int]bool{}
 	for i := 1; i <= 400; i++ {
@@ -139,7 +139,7 @@ func TestSeqKVIsStaleButOrdered(t *testing.T) {
 
 // The usual solution of the counter workload.
 func TestSeqKVLosesNoIncrement(t *testing.T) {
-	c := client{t, New(2), seqKV, "n0"}
+	c := client{t, New(2), SeqKV, "n0"}
 	successes := 0
 	for i := range 500 {
 		node := c.as("n" + strconv.Itoa(i%5))
@@ -188,7 +188,7 @@ func TestSeedReplays(t *testing.T) {
 		}
 		return values
 	}
-	for _, service := range []string{seqKV, lwwKV} {
+	for _, service := range []string{SeqKV, lwwKV} {
 		assert.Equal(t, reads(service, 1), reads(service, 1))
 		assert.NotEqual(t, reads(service, 1), reads(service, 2))
 	}
@@ -204,7 +204,7 @@ func TestQuotaCountsWhatIsKept(t *testing.T) {
 			c.cas(key, 50, v)
 		}
 	}
-	lin, seq, lww := s.stores[linKV].(*table), s.stores[seqKV].(*sequential), s.stores[lwwKV].(*replicated)
+	lin, seq, lww := s.stores[linKV].(*table), s.stores[SeqKV].(*sequential), s.stores[lwwKV].(*replicated)
 	kept := 0
 	for key := range lin.values {
 		kept += entrySize(key, lin.values[key]) + entrySize(key, seq.values[key]) + lww.sizeOf(key)
@@ -216,7 +216,7 @@ func TestQuotaCountsWhatIsKept(t *testing.T) {
 }
 
 func TestFullQuota(t *testing.T) {
-	for _, service := range []string{linKV, seqKV, lwwKV} {
+	for _, service := range []string{linKV, SeqKV, lwwKV} {
 		c := client{t, New(1), service, "n0"}
 		c.services.stores[linKV].(*table).space.used = 64<<20 - entrySize(`"x"`, "1")
 		c.write("x", 1)

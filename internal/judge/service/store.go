@@ -10,6 +10,7 @@ import (
 // A store is a key-value service. Its handle method fails only if the quota is exhausted.
 type store interface {
 	handle(caller Caller, r request) (answer, error)
+	newestValue(key string) value
 }
 
 // Maelstrom's error codes.
@@ -20,7 +21,13 @@ const (
 
 // apply returns the answer to a request whose key has the value current. It also returns the value to store, which
 // is absent if the request stores nothing.
-func (r request) apply(current value) (_ answer, next value) {
+func (r request) apply(current value) (a answer, next value) {
+	a, next = r.decide(current)
+	a.seen = current
+	return a, next
+}
+
+func (r request) decide(current value) (_ answer, next value) {
 	missing := answer{Type: "error", Code: keyDoesNotExist, Text: "key does not exist"}
 	switch r.kind {
 	case "write":
@@ -50,6 +57,8 @@ type table struct {
 }
 
 func newTable(space *quota) *table { return &table{values: map[string]value{}, space: space} }
+
+func (t *table) newestValue(key string) value { return t.values[key] }
 
 func (t *table) handle(_ Caller, r request) (answer, error) {
 	current := t.values[r.key]
@@ -81,7 +90,7 @@ func (q *quota) grow(bytes int) error {
 		return &problem.Error{
 			Text: fmt.Sprintf("the services would hold more than %d MiB", maxStoredBytes>>20),
 			Hint: fmt.Sprintf("store fewer or smaller values; old values count while one of the %d versions "+
-				"of %s or a replica of %s has them", keptVersions, seqKV, lwwKV),
+				"of %s or a replica of %s has them", keptVersions, SeqKV, lwwKV),
 		}
 	}
 	q.used += bytes

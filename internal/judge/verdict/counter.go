@@ -44,7 +44,7 @@ func Counter(h *history.History) Verdict {
 		if read.Count < deltas.negative || read.Count > deltas.positive {
 			outOfReach.add(read)
 		}
-		if !v.Sum.allows(read.Count) {
+		if !v.Sum.Allows(read.Count) {
 			wrong.add(read)
 		} else if read.Count != answered.first.Count {
 			differing.add(read)
@@ -107,11 +107,11 @@ func tallyDeltas(h *history.History) deltaTally {
 		}
 
 		t.acknowledged += int64(delta)
-		if _, hasCrashed := h.NextCrash(op.Node, op.BeganAt); hasCrashed {
+		if h.MustCount(op) {
+			t.certain += int64(delta)
+		} else {
 			t.uncertain[delta]++
 			t.atCrashedNodes++
-		} else {
-			t.certain += int64(delta)
 		}
 	}
 	return t
@@ -158,7 +158,8 @@ func newSum(certain int64, uncertain map[int]int) *Sum {
 	return s
 }
 
-func (s *Sum) allows(value int64) bool {
+// Allows reports whether a value is a possible sum.
+func (s *Sum) Allows(value int64) bool {
 	return s.Min <= value && value <= s.Max && s.possible.Bit(int(value-s.Min)) == 1
 }
 
