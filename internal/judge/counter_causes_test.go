@@ -77,7 +77,7 @@ func TestCausesOfWrongCounters(t *testing.T) {
 			want: `^it has added every number that arrived, and this message repeats one of 1.\d+s, from n0 at 4.`},
 		"a retry of an encoded delta counts again": {program: encoded, nodes: 2, workload: "g-counter",
 			fault: "cut 2 -> 1 to 2s",
-			want:  `only repetitions; this one repeats what came at [01].\d+s, from n0 at [34].`},
+			want:  `repeats all or part of what came at [01].\d+s, from n0 at [34].`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -207,7 +207,7 @@ func retriesDeltas(encode func(id int, delta int64) body, decode func(*testMessa
 		},
 		receive: func(n *counterNode, m *testMessage) {
 			n.totals[m.Src] += decode(m)
-			n.reply(m, nil)
+			n.reply(m, body{"type": "got"}) // only its timing shows this to be an acknowledgement
 		},
 	}
 }

@@ -22,12 +22,14 @@ var ackName = lazyre.New(`(?i:(^|[^a-z])(ack|ok$))|[a-z](Ack|Ok$)`)
 // more than this fraction of its packets are answers; see countAnswers.
 const ackFraction = 0.75
 
+func areMostlyAnswers(answers, sent int) bool { return float64(answers) > ackFraction*float64(sent) }
+
 // findAcks decides which packet types are acknowledgements. A type is an acknowledgement if ackName matches it, or if
 // its packets contain no values and most of them are answers.
 func (e *Explainer) findAcks() {
 	sent, answers := e.countAnswers()
 	for number, t := range e.h.Types {
-		isMostlyAnswers := float64(answers[number]) > ackFraction*float64(sent[number])
+		isMostlyAnswers := areMostlyAnswers(answers[number], sent[number])
 		e.isAck[number] = ackName().MatchString(t.Name) || (!t.NamesValues && isMostlyAnswers)
 	}
 }

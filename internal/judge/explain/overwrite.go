@@ -21,8 +21,9 @@ type write struct {
 // most without being based on any read. It leaves out what the record does not show.
 func (s *store) describeOverwrites() (details []string) {
 	grows := onlyGrows(s.h)
-	var outdated, unread string
-	var worst *write
+	var outdated, unread string // the first results of describeOutdated and of describeUnreadValue
+	var worst *write            // the largest reset
+
 	for _, key := range s.keys {
 		writes := writesTo(key)
 		if len(writes) == 0 || s.hasOwnTotal(writes, key.last()) {
@@ -53,11 +54,15 @@ func (s *store) describeOverwrites() (details []string) {
 		}
 	}
 
-	details = []string{cmp.Or(outdated, unread)}
 	if worst != nil {
-		details = []string{s.describeReset(*worst), outdated}
+		details = append(details, s.describeReset(*worst))
+	} else {
+		outdated = cmp.Or(outdated, unread)
 	}
-	return slices.DeleteFunc(details, func(detail string) bool { return detail == "" })
+	if outdated != "" {
+		details = append(details, outdated)
+	}
+	return details
 }
 
 // writesTo returns the successful writes to a key that were meant to change it. Such a write may store the value that
