@@ -141,6 +141,8 @@ func (f *fileReader) addLine(s *stream, l *line) {
 		f.addDatacenter(name)
 	case datacenter:
 		l.name = f.addDatacenter(l.name)
+	case aliased:
+		f.aliases[f.names.id(l.name)] = f.names.id(l.node)
 	}
 
 	var name nameID

@@ -106,7 +106,7 @@ func (l *labeler) match(s stretch) nameID {
 // spellings returns a word, and what remains of it without what tools add to the name of a host: "consul-web1" and
 // "web1-consul", and in a prefix "project_web1_1" and "web1-1" of Compose.
 func spellings(word string, isPrefix bool) []string {
-	names := []string{word, withoutRandomSuffix(word)}
+	names := []string{word, withoutDskitSuffix(word)}
 	if i := strings.LastIndexFunc(word, isPunctuation); i > 0 && isCommon(word[i+1:]) {
 		names = append(names, word[:i])
 	}

@@ -12,7 +12,8 @@ const (
 	noSoftware    software = iota
 	anyGoKit               // a program that logs like Loki, and may have nothing to do with memberlist
 	anyMemberlist          // any program that uses memberlist
-	anySerf                // any program that uses Serf
+	swarm
+	anySerf // any program that uses Serf
 	serfAgent
 	consul
 	nomad
@@ -21,7 +22,7 @@ const (
 )
 
 var products = [...]Product{
-	anyMemberlist: Memberlist, anySerf: Serf, serfAgent: Serf,
+	anyMemberlist: Memberlist, swarm: Swarm, anySerf: Serf, serfAgent: Serf,
 	consul: Consul, nomad: Nomad, alertmanager: Alertmanager, dskit: Dskit,
 }
 
@@ -48,6 +49,7 @@ const (
 	wanServer                            // the name is that of a member of the WAN pool
 	routine                              // the line tells only the software
 	mentioned                            // the line tells only that the member exists
+	aliased                              // the name is the random ID of the host in the field "node"
 	warned                               // the name is the Phrase of a Warning
 )
 
@@ -105,6 +107,9 @@ var phrases = []phrase{
 	{wanServer, `Handled member-failed event for server "`, `" in area "wan"`, consul},
 	{mentioned, "Initiating push/pull sync with: ", " ", anyMemberlist},
 	{mentioned, "Push/Pull with ", " failed", anyMemberlist},
+	{aliased, "New memberlist node - Node:", " with config", swarm},
+	{aliased, "NetworkDB stats ", ") - ", swarm},
+	{routine, "Node join event for ", "", swarm},
 	{routine, "Adding LAN server", "", consul},
 	{routine, "New leader elected", "", consul},
 	{routine, "started state syncer", "", consul}, // no sign of a start, because it may follow the joins of others
@@ -190,7 +195,7 @@ func (l *line) readMessage(text string) {
 	text = strings.TrimPrefix(text, "==> ")
 	if l.readPhrase(text) {
 		// Only dskit has both the suffix, and messages without "memberlist:" before them.
-		if l.software == anyMemberlist && withoutRandomSuffix(l.name) != l.name {
+		if l.software == anyMemberlist && withoutDskitSuffix(l.name) != l.name {
 			l.setSoftware(dskit)
 		}
 		return
@@ -234,8 +239,11 @@ func (l *line) readPhrase(text string) bool {
 		l.kind = p.kind
 		l.name = name
 		l.software = max(l.software, p.software)
-		if p.kind == startedAs || p.kind == notified {
+		switch p.kind {
+		case startedAs, notified:
 			l.name = l.node
+		case aliased:
+			l.node, l.name = cutSwarmID(name)
 		}
 		if !l.isPlausible() {
 			l.kind = 0
@@ -281,8 +289,11 @@ func (p *phrase) match(text string) (name string, ok bool) {
 		return cutMember(rest)
 	}
 
-	name, _, ok = strings.Cut(rest, p.after)
-	return name, ok
+	end := strings.Index(rest, p.after)
+	if p.kind == named { // the name is not escaped, and may have an apostrophe
+		end = strings.LastIndex(rest, p.after)
+	}
+	return rest[:max(0, end)], end >= 0
 }
 
 // cutMember returns the name before an address. A name may have spaces, and an address may be redacted.

@@ -37,11 +37,26 @@ func cutLastLabel(name string) (base, label string) {
 	return name[:dot], name[dot+1:]
 }
 
-// withoutRandomSuffix removes the eight hex digits that dskit adds to a name at each start.
-func withoutRandomSuffix(name string) string {
-	dash := len(name) - len("-0a1b2c3d")
+// withoutDskitSuffix removes the eight hex digits that dskit adds to a name at each start.
+func withoutDskitSuffix(name string) string { return withoutHexSuffix(name, 8) }
+
+// withoutSwarmSuffix removes the twelve hex digits that older versions of Docker add to the name of a host.
+func withoutSwarmSuffix(name string) string { return withoutHexSuffix(name, 12) }
+
+func withoutHexSuffix(name string, digits int) string {
+	dash := len(name) - digits - len("-")
 	if dash < 1 || name[dash] != '-' || strings.Trim(name[dash+1:], "0123456789abcdef") != "" {
 		return name
 	}
 	return name[:dash]
+}
+
+// cutSwarmID splits "HOST(ID" and "HOST will use memberlist nodeID:ID". Newer versions of Docker use the ID alone as
+// the name of a member.
+func cutSwarmID(text string) (host, id string) {
+	end := strings.IndexAny(text, "( ")
+	if end < 1 {
+		return "", ""
+	}
+	return text[:end], text[strings.LastIndexAny(text, "(:")+1:]
 }

@@ -39,13 +39,14 @@ const (
 	Serf         Product = "Serf"
 	Dskit        Product = "Loki or Mimir"
 	Alertmanager Product = "Alertmanager"
+	Swarm        Product = "Docker Swarm"
 	Memberlist   Product = "memberlist"
 )
 
 // A Member has written a log, or is named in one.
 type Member struct {
-	// Name is the name in the logs, and may have any bytes. It lacks dskit's random suffix, and the name of a file or
-	// a pod replaces Alertmanager's random name.
+	// Name is the name in the logs, and may have any bytes. It lacks the random suffixes of dskit and Swarm. The name
+	// of a file or a pod replaces Alertmanager's random name, and that of a host replaces Swarm's.
 	Name string
 
 	HasLog bool

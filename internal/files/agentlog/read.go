@@ -37,7 +37,7 @@ type reader struct {
 	streams  []*stream
 	notes    notes
 
-	aliases     map[nameID]nameID // the name of the source for each random name of Alertmanager
+	aliases     map[nameID]nameID // the name of the source or the host for each random name
 	datacenters map[string]bool   // the datacenters that the logs name
 	visited     map[string]bool   // the real paths of files and directories
 

@@ -34,7 +34,7 @@ var commonWords = []string{
 	"var", "tmp", "opt", "pod", "pods", "containers", "localhost",
 }
 
-var softwareByName = map[string]software{"consul": consul, "nomad": nomad, "serf": serfAgent}
+var softwareByName = map[string]software{"consul": consul, "nomad": nomad, "serf": serfAgent, "dockerd": swarm}
 
 // newSource returns the source of the lines of a file that have an origin, whose words are given.
 func newSource(file string, origin []string) source {

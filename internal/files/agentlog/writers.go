@@ -252,7 +252,9 @@ func (r *reader) nodeOf(g *segment, name nameID, isWAN bool) nameID {
 		node, _ := cutLastLabel(r.names.texts[name])
 		return r.names.id(node)
 	case g.software == dskit:
-		return r.names.id(withoutRandomSuffix(r.names.texts[name]))
+		return r.names.id(withoutDskitSuffix(r.names.texts[name]))
+	case g.software == swarm:
+		return cmp.Or(r.aliases[name], r.names.id(withoutSwarmSuffix(r.names.texts[name])))
 	case g.software == alertmanager:
 		return cmp.Or(r.aliases[name], name)
 	}

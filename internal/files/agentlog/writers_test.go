@@ -124,6 +124,29 @@ func checkEvents(t *testing.T, cases []eventCase) {
 	}
 }
 
+func TestNames(t *testing.T) {
+	docker := func(second float64, message string) string {
+		return fmt.Sprintf("time=%q level=info msg=%q\n", timeAt(second).Format(time.RFC3339), message)
+	}
+	suspects := func(second float64, name string) string {
+		return docker(second, "memberlist: Suspect "+name+" has failed, no acks received")
+	}
+	const mutual = "1 a ProbeFailed b, 2 b ProbeFailed a"
+	checkEvents(t, []eventCase{
+		{"an apostrophe", files{"x.log": start(1, "lab's-mac") + join(2, "b")},
+			"1 lab's-mac Started, 2 lab's-mac Joined b"},
+		{"the suffixes of Swarm", files{"x.log": prefixed("Mar 05 16:00:01 a dockerd[9]: ", suspects(1, "b-4a7c90e1b2d4")) +
+			prefixed("Mar 05 16:00:02 b dockerd[9]: ", suspects(2, "a-1a7c90e1b2d1"))}, mutual},
+		{"the IDs of Swarm", files{
+			"a.log": docker(0, "NetworkDB stats a(1a7c90e1b2d1) - netID:x") + suspects(1, "4a7c90e1b2d4"),
+			"b.log": docker(0, "New memberlist node - Node:b will use memberlist nodeID:4a7c90e1b2d4 with config:&{}") +
+				suspects(2, "1a7c90e1b2d1"),
+		}, mutual},
+		{"the IDs of containers in another program", files{"x.log": suspects(1, "b-4a7c90e1b2d4")},
+			"1 x? ProbeFailed b-4a7c90e1b2d4"},
+	})
+}
+
 func TestWriterOfAFile(t *testing.T) {
 	const kubelet = "/app/0.log"
 	const uid = "_12345678-1234-1234-1234-123456789012"
