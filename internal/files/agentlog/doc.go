@@ -11,7 +11,7 @@
 //   - file.go reads the lines within limits, and batch.go parses them on all cores.
 //   - envelope.go removes what tools have put around a message. It uses fields.go for JSON and logfmt, and stamp.go for
 //     times.
-//   - message.go has the wording of the messages, and the signs of each product.
+//   - message.go has the wording of the messages, and software.go the signs of each product.
 //
 // Then it sorts the lines by where they come from:
 //
