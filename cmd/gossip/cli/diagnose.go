@@ -19,24 +19,27 @@ import (
 )
 
 const diagnoseHelp = `
-Find out from logs why members of a cluster are repeatedly declared failed (flapping). The command reads the logs of
-Consul, Serf, Nomad, Loki, Mimir, Alertmanager or another program that uses memberlist. Give it the logs of as many
-agents as you can: files, directories, or - for standard input.
+Find out from logs why members of a cluster cannot join, or are repeatedly declared failed (flapping). The command
+reads the logs of Consul, Serf, Nomad, Loki, Mimir, Alertmanager, Docker Swarm or another program that uses
+memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input. For a wrong
+setup, a few pasted error lines are enough.
 
 The command gives one of these verdicts:
 
+  wrong setup    it quotes an error line, and gives its cause and its remedy
   culprits       it names the members at fault, each with its kind of trouble
   partition      it names the sides of the partition
   spread evenly  there is trouble, but no member stands out
   cannot tell    it blames nobody, and names the logs to fetch next
-  healthy        nothing is wrong
+  healthy        no probe failed, and no error persists
 
-It then shows who declared whom failed, and a gossip simulate command that approximates the incident.
+Unless the setup is wrong, it then shows who declared whom failed, and a gossip simulate command that approximates
+the incident.
 
-The evidence consists of accusations: probes that failed, or that were answered only over TCP. Either the sender or
-the target of such a probe may be at fault. A member is a culprit if it takes part in far more accusations than
-chance explains, or was down for a long time. The culprits together must also explain the incident. A member is
-never blamed on the evidence of its own log alone.
+The evidence against a culprit consists of accusations: probes that failed, or that were answered only over TCP.
+Either the sender or the target of such a probe may be at fault. A member is a culprit if it takes part in far more
+accusations than chance explains, or was down for a long time. The culprits together must also explain the incident.
+A member is never blamed on the evidence of its own log alone.
 
 The logs may be text or JSON, compressed with gzip, rotated, or merged with the prefixes of journald, syslog, kubectl
 logs --prefix, docker compose or grep -H. They need the level INFO, and for Alertmanager DEBUG.
@@ -57,7 +60,7 @@ func newDiagnoseCommand(c *cli) *cobra.Command {
 	var opts diagnoseOptions
 	cmd := &cobra.Command{
 		Use:   "diagnose FILE_OR_DIRECTORY...",
-		Short: "Find the culprit in the logs of Consul, Loki and others",
+		Short: "Find the cause of trouble in logs of Consul, Loki and others",
 		Long:  diagnoseHelp + exitStatus(),
 		Example: `  gossip diagnose logs/
   gossip diagnose --plot incident.svg consul-*.log.gz

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/param"
+	"gossip/internal/files/agentlog"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 )
@@ -24,6 +25,7 @@ func TestReferenceTables(t *testing.T) {
 	tables := map[string]string{
 		"protocols":     protocolTable(),
 		"setting names": settingNameTable(),
+		"causes":        causeTable(),
 	}
 	generated := regexp.MustCompile(`(?s)(<!-- make doc: ([a-z ]+) -->\n).*?(<!-- end -->)`)
 	for path, text := range readDocs(t) {
@@ -56,6 +58,14 @@ func tableRow(cells ...string) string {
 }
 
 func backquoted(text string) string { return "`" + text + "`" }
+
+func causeTable() string {
+	table := tableHeader("`cause`", "Meaning")
+	for _, hint := range agentlog.Hints() {
+		table += tableRow(backquoted(hint.Name), hint.Meaning)
+	}
+	return table
+}
 
 func protocolTable() string {
 	table := tableHeader("Protocol", "Rule", "Reaches every node", "Source")

@@ -14,7 +14,8 @@ type builder struct {
 
 	pool    *Pool
 	runs    runWriter
-	counted map[ID]time.Duration // the time until which each agent's warnings are counted
+	errors  map[errorKey]*ErrorLines
+	counted map[ID]time.Duration // the time until which each agent's error lines are counted
 }
 
 // buildPools returns the pools of segments, the one with the most logs first.
@@ -27,7 +28,7 @@ func (r *reader) buildPools(segments []*segment) []*Pool {
 		pool := b.build(g)
 
 		// Each Consul server has a WAN pool, even if it is the only member.
-		isUnusedWAN := g.isWAN && (len(pool.Members) < 2 || len(pool.runs) == 0)
+		isUnusedWAN := g.isWAN && (len(pool.Members) < 2 || len(pool.runs) == 0) && pool.Errors == nil
 		if len(g.logs) > 0 && !isUnusedWAN {
 			pools = append(pools, pool)
 		}
@@ -64,7 +65,7 @@ func yearsToAdd(segments []*segment) int {
 }
 
 func (b *builder) build(g group) *Pool {
-	b.pool = &Pool{Product: products[g.software], Warnings: slices.Clone(warnings)}
+	b.pool = &Pool{Product: products[g.software]}
 	switch {
 	case g.isWAN:
 		b.pool.Name = WAN
@@ -75,17 +76,19 @@ func (b *builder) build(g group) *Pool {
 	b.addCoverage(g)
 
 	b.runs = runWriter{}
+	b.errors = map[errorKey]*ErrorLines{}
 	b.counted = map[ID]time.Duration{}
 	byTime := func(a, b log) int { return cmp.Compare(a.span().From, b.span().From) }
 	for _, l := range slices.SortedStableFunc(slices.Values(g.logs), byTime) {
 		b.addEvents(l, g.isWAN)
+		b.addErrors(l, g.isWAN)
 		if !g.isWAN {
 			l.entries = tape{} // frees the memory; the WAN pools are built first
 		}
 	}
 
 	b.pool.runs = b.runs.finish()
-	b.pool.Warnings = slices.DeleteFunc(b.pool.Warnings, func(w Warning) bool { return w.Lines == 0 })
+	b.pool.sortErrors()
 	return b.pool
 }
 
@@ -117,6 +120,9 @@ func (b *builder) addMembers(g group) {
 	for name, member := range memberOf {
 		place, _ := slices.BinarySearch(names, b.names.texts[member])
 		b.ids[name] = ID(place)
+		if known, ok := b.addresses[name]; ok && name == member {
+			b.pool.Members[place].Address = known.address
+		}
 	}
 }
 
@@ -148,7 +154,7 @@ func Disjoint(spans []Span) []Span {
 	var result []Span
 	for _, s := range spans {
 		if last := len(result) - 1; last >= 0 && s.From <= result[last].Until {
-			result[last] = result[last].with(s)
+			result[last] = result[last].With(s)
 		} else {
 			result = append(result, s)
 		}
@@ -170,13 +176,7 @@ func (b *builder) addEvents(l log, isWAN bool) {
 			continue
 		}
 
-		at := addYears(e.at, b.years)
-		if e.kind == warned {
-			b.countWarning(b.names.texts[e.name], agent, at)
-			continue
-		}
-
-		event, ok := eventOf(at, e.kind, agent, b.ids[e.name])
+		event, ok := eventOf(addYears(e.at, b.years), e.kind, agent, b.ids[e.name])
 		isRepeated := event.Kind == Leaving && isLeaving
 		if !ok || isRepeated {
 			continue
@@ -185,10 +185,6 @@ func (b *builder) addEvents(l log, isWAN bool) {
 			isLeaving = event.Kind == Leaving
 		}
 		b.runs.add(event)
-	}
-
-	if agent != Nobody {
-		b.counted[agent] = max(b.counted[agent], addYears(l.span().Until, b.years))
 	}
 }
 
@@ -213,12 +209,4 @@ func eventOf(at time.Duration, kind Kind, agent, member ID) (Event, bool) {
 		e.Kind = Leaving
 	}
 	return e, kind == Joined || kind == Left || kind == Refuted || kind == RefutedDeath
-}
-
-// countWarning counts a line, unless an overlapping file has had it.
-func (b *builder) countWarning(phrase string, agent ID, at time.Duration) {
-	if at > b.counted[agent] {
-		i := slices.IndexFunc(b.pool.Warnings, func(w Warning) bool { return w.Phrase == phrase })
-		b.pool.Warnings[i].Lines++
-	}
 }

@@ -1,5 +1,6 @@
 // Package agentlog reads the logs of programs that use hashicorp/memberlist, such as Consul and Loki. It keeps the
-// lines about failure detection as events, and finds out which agent of which pool wrote each line.
+// lines about failure detection as events and the error lines with their hints, and finds out which agent of which
+// pool wrote each line.
 //
 //	logs, err := agentlog.Read(ctx, []string{"logs/"}, os.Stdin)
 //	for event := range logs.Pools[0].Events() { ... }
@@ -12,6 +13,7 @@
 //   - envelope.go removes what tools have put around a message. It uses fields.go for JSON and logfmt, and stamp.go for
 //     times.
 //   - message.go has the wording of the messages, and software.go the signs of each product.
+//   - hints.go is the table of error lines, with their meanings and remedies (hint.go). complaint.go looks a line up.
 //
 // Then it sorts the lines by where they come from:
 //
@@ -19,6 +21,7 @@
 //   - stream.go collects the lines of a file that have the same prefix in a stream. It cuts a stream into segments
 //     where an agent starts, and where the time jumps back.
 //   - tape.go stores the events of a segment in about four bytes each, and names.go gives each name a number.
+//   - errorlines.go stores the error lines, which need no time and no writer.
 //
 // When all files are read, it finds the product, the writer and the pool of each segment:
 //

@@ -16,9 +16,14 @@ type line struct {
 	isWAN       bool
 	isServer    bool
 
-	kind Kind   // 0 if the line has no phrase
-	name string // the name in the phrase
-	node string // the field of that name
+	kind    Kind   // 0 if the line has no phrase
+	name    string // the name in the phrase
+	address string // the address after that name, in the events of Serf
+	node    string // the field "node" or "name"
+	details string // the fields that may have the reason of an error, each after a space
+
+	complaint Complaint // the meaning of an error line; it has no hint for other lines
+	quote     string    // the part of the line that has the complaint
 }
 
 type level uint8
@@ -39,7 +44,8 @@ const (
 func (l *line) parse(text string) {
 	*l = line{origin: l.origin[:0]}
 
-	text = withoutColors(text)
+	whole := withoutColors(text)
+	text = whole
 	for range maxEnvelopes {
 		text = trimSpace(text)
 		inner, ok := l.open(text)
@@ -48,7 +54,9 @@ func (l *line) parse(text string) {
 		}
 		text = inner
 	}
-	l.readMessage(text)
+
+	message := l.readMessage(text)
+	l.readComplaint(whole, message)
 }
 
 // open removes the outermost envelope of text. It reports false if text is the message.
@@ -143,6 +151,7 @@ func (l *line) openRecord(text string) (message string, ok bool) {
 	l.readFields(&f)
 
 	l.node = f.node
+	l.details = f.details
 	l.addOrigin(f.container)
 	l.addOrigin(f.host)
 	l.addOrigin(f.program)

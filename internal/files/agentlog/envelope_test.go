@@ -11,7 +11,7 @@ var kindNames = map[Kind]string{
 	0: "none", ProbeFailed: "ProbeFailed", OnlyTCP: "OnlyTCP", Refuted: "Refuted", RefutedDeath: "RefutedDeath",
 	Marked: "Marked", Failed: "Failed", Joined: "Joined", Left: "Left", Started: "Started", Leaving: "Leaving",
 	banner: "banner", preparing: "preparing", named: "named", startedAs: "startedAs", notified: "notified",
-	mentioned: "mentioned", warned: "warned",
+	mentioned: "mentioned",
 }
 
 func dateOf(at time.Duration) string {
@@ -42,8 +42,6 @@ func TestMessages(t *testing.T) {
 		"EventMemberLeave: a 192.0.2.3":                                           "Left a",
 		"Shutdown without a Leave":                                                "Leaving",
 		"Initiating push/pull sync with: a 192.0.2.6:7946":                        "mentioned a",
-		`discarding stream with unacceptable label "": from=192.0.2.1:44078`:      "warned unacceptable label",
-		"handler queue full, dropping message (3) from=192.0.2.1:8301":            "warned handler queue full",
 
 		"EventMemberLeave (forced): a 192.0.2.3":                "none",
 		"EventMemberUpdate: a":                                  "none",

@@ -11,6 +11,7 @@ type fields struct {
 	time, level, message            string
 	module, caller, component, node string
 	host, container, program        string
+	details                         string // the fields that may have the reason of an error, each after a space
 }
 
 // set stores a field. The names are those of hclog, go-kit, slog, logrus, zap, journald, Docker and log shippers.
@@ -32,8 +33,12 @@ func (f *fields) set(key, value string) {
 		f.caller = value
 	case "node", "name":
 		f.node = value
-	case "component":
+	case "component", "subsystem":
 		f.component = value
+	case "err", "error", "reason", "addr", "addrs", "remote", "msgType", "now":
+		if value != "" {
+			f.details += " " + key + "=" + unescape(value)
+		}
 	case "_HOSTNAME", "hostname":
 		f.host = value
 	case "CONTAINER_NAME", "pod_name", "pod":

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/netip"
 	"strings"
+	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -33,6 +35,8 @@ type fileReader struct {
 	plain    *stream            // the stream of the lines without an origin, after a header
 	byWords  map[string]*stream // the streams by the words of their origins
 	byOrigin map[string]*stream // a cache that saves splitting the origin of each line
+
+	previous *stream // the stream of the line before, or nil
 
 	hasTimes     bool
 	untimedLines int // the lines before the first time
@@ -111,6 +115,7 @@ func (f *fileReader) readLines(content io.Reader) error {
 func (f *fileReader) readLine(text string, l *line) {
 	if header, ok := strings.CutPrefix(text, "==> "); ok && strings.HasSuffix(header, " <==") {
 		f.plain = f.streamOf(header) // head and tail name each file like this
+		f.previous = f.plain
 		return
 	}
 
@@ -123,14 +128,26 @@ func (f *fileReader) readLine(text string, l *line) {
 		s = f.plain
 	}
 
+	// The reason of an error may be on a further line, whose prefix cannot be told from its text.
+	isError := l.complaint.Hint != nil
+	isContinuation := isError && l.precision == noTime && l.level == noLevel && len(l.origin) == 0
+	if isContinuation && f.previous != nil {
+		s = f.previous
+	}
+
 	// Other programs may write any text before a time, and each such text would become a stream.
-	isOfAgent := l.kind != 0 || l.software >= anyMemberlist
+	isOfAgent := l.kind != 0 || l.software >= anyMemberlist || isError
 	mayBeOfAgent := l.precision != noTime && l.level != noLevel && f.segments < maxSegments/2
 	if s == nil && (isOfAgent || mayBeOfAgent) {
 		s = f.streamOf(string(l.origin))
 	}
-	if s != nil {
-		f.addLine(s, l)
+	if s == nil {
+		return
+	}
+
+	f.addLine(s, l)
+	if l.precision != noTime || l.level != noLevel {
+		f.previous = s
 	}
 }
 
@@ -154,6 +171,29 @@ func (f *fileReader) addLine(s *stream, l *line) {
 	before := len(s.segments)
 	s.add(l, name)
 	f.segments += len(s.segments) - before
+
+	f.addComplaint(s, l)
+	if l.address != "" {
+		f.addAddress(name, l)
+	}
+}
+
+// An advertisement is the address that an event of Serf gives for a member.
+type advertisement struct {
+	address string
+	at      time.Duration
+}
+
+// addAddress remembers the address in an event, unless a later event has had another one.
+func (f *fileReader) addAddress(member nameID, l *line) {
+	known, isKnown := f.addresses[member]
+	if isKnown && (known.address == l.address || known.at > l.at) {
+		return
+	}
+
+	if _, err := netip.ParseAddr(l.address); err == nil {
+		f.addresses[member] = advertisement{strings.Clone(l.address), l.at}
+	}
 }
 
 // addDatacenter remembers a datacenter, and returns a copy of its name that does not keep the line in memory.

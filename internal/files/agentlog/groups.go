@@ -32,6 +32,11 @@ func (r *reader) keepLogs() []*segment {
 		for _, g := range s.segments {
 			isUntimed := s.lacksTimes && g.precision == noTime
 			if !g.isLog() || isUntimed {
+				if g.hasErrors {
+					g.keepOnlyErrors()
+					kept = append(kept, g)
+					isExplained[file] = true
+				}
 				continue
 			}
 
@@ -80,6 +85,13 @@ func (r *reader) noteSegment(g *segment, file string) {
 
 func (g *segment) isLog() bool {
 	return g.writer != 0 || (g.software >= anyMemberlist && !g.entries.isEmpty())
+}
+
+// keepOnlyErrors lets a segment that is no log join a pool. It shows no failed probes, so it adds no member.
+func (g *segment) keepOnlyErrors() {
+	g.software = max(g.software, anyMemberlist)
+	g.writer = 0
+	g.mentions = nil
 }
 
 // groupsOf divides segments into pools: by product, by LAN and WAN, by datacenter, and by cluster.

@@ -18,12 +18,11 @@ const (
 	routine                              // the line tells only the software
 	mentioned                            // the line tells only that the member exists
 	aliased                              // the name is the random ID of the host in the field "node"
-	warned                               // the name is the Phrase of a Warning
 )
 
 // isStored reports whether lines of a kind become entries.
 func (k Kind) isStored() bool {
-	return (ProbeFailed <= k && k <= Leaving) || k == notified || k == mentioned || k == warned
+	return (ProbeFailed <= k && k <= Leaving) || k == notified || k == mentioned
 }
 
 // A phrase is the start of a message. If it has a name, that lies between before and after.
@@ -94,31 +93,23 @@ var phrasesByInitial = func() (index [256][]*phrase) {
 	return index
 }()
 
-// warnings lists the hints. Their phrases may be anywhere in a message of memberlist.
-var warnings = []Warning{
-	{Phrase: "Got ping for unexpected node", Meaning: "a new member has the address of an old one"},
-	{Phrase: "Conflicting address", Meaning: "two members have the same name, or one has a new address"},
-	{Phrase: "handler queue full", Meaning: "the agent is overloaded"},
-	{Phrase: "Decrypt packet failed", Meaning: "the members have different encryption keys"},
-	{Phrase: "unacceptable label", Meaning: "packets of another cluster arrive, or the labels differ"},
-}
-
 const (
 	maxName    = 255 // in bytes
 	maxModules = 4
 )
 
-// readMessage finds the phrase of a message.
-func (l *line) readMessage(text string) {
+// readMessage finds the phrase of a message. It returns the message without the names of loggers before the library's.
+func (l *line) readMessage(text string) (message string) {
 	text = strings.TrimPrefix(text, "==> ")
 	if l.readPhrase(text) {
 		// Only dskit has both the suffix, and messages without "memberlist:" before them.
 		if l.software == anyMemberlist && withoutDskitSuffix(l.name) != l.name {
 			l.setSoftware(dskit)
 		}
-		return
+		return text
 	}
 
+	message = text
 	for range maxModules {
 		module, rest, _ := strings.Cut(text, " ")
 		if !strings.HasSuffix(module, ":") {
@@ -126,20 +117,20 @@ func (l *line) readMessage(text string) {
 		}
 
 		l.readModule(module[:len(module)-1])
-		text = rest
+		message, text = text, rest
 		if l.readPhrase(text) {
-			return
+			return message
 		}
 	}
 
 	// The envelope may be unknown, or may be a line of another logger.
 	for _, module := range [...]string{"memberlist: ", "serf: "} {
-		_, message, ok := strings.Cut(text, module)
-		if ok && l.readPhrase(message) {
-			return
+		_, rest, ok := strings.Cut(text, module)
+		if ok && l.readPhrase(rest) {
+			break
 		}
 	}
-	l.readWarning(text)
+	return message
 }
 
 // readPhrase reports whether text begins with a phrase, and stores its meaning.
@@ -149,13 +140,14 @@ func (l *line) readPhrase(text string) bool {
 	}
 
 	for _, p := range phrasesByInitial[text[0]] {
-		name, ok := p.match(text)
+		name, address, ok := p.match(text)
 		if !ok {
 			continue
 		}
 
 		l.kind = p.kind
 		l.name = name
+		l.address = address
 		l.software = max(l.software, p.software)
 		switch p.kind {
 		case startedAs, notified:
@@ -184,25 +176,11 @@ func (l *line) isPlausible() bool {
 	return l.name != "" && len(l.name) <= maxName
 }
 
-func (l *line) readWarning(text string) {
-	if l.level == debugLevel || l.level == infoLevel {
-		return
-	}
-
-	for _, w := range warnings {
-		if strings.Contains(text, w.Phrase) {
-			l.kind = warned
-			l.name = w.Phrase
-			return
-		}
-	}
-}
-
-func (p *phrase) match(text string) (name string, ok bool) {
+func (p *phrase) match(text string) (name, address string, ok bool) {
 	rest, ok := strings.CutPrefix(text, p.before)
 	switch {
 	case !ok || p.after == "":
-		return "", ok
+		return "", "", ok
 	case p.kind == Failed || p.kind == Joined || p.kind == Left:
 		return cutMember(rest)
 	}
@@ -211,22 +189,23 @@ func (p *phrase) match(text string) (name string, ok bool) {
 	if p.kind == named { // the name is not escaped, and may have an apostrophe
 		end = strings.LastIndex(rest, p.after)
 	}
-	return rest[:max(0, end)], end >= 0
+	return rest[:max(0, end)], "", end >= 0
 }
 
-// cutMember returns the name before an address. A name may have spaces, and an address may be redacted.
-func cutMember(text string) (name string, ok bool) {
+// cutMember returns a name and the address after it. A name may have spaces, and an address may be redacted.
+func cutMember(text string) (name, address string, ok bool) {
 	name, rest, ok := strings.Cut(text, " ")
 	if !strings.Contains(rest, " ") {
-		return name, ok
+		return name, rest, ok
 	}
 
 	end := len(name)
 	for word := range strings.SplitSeq(rest, " ") {
-		if _, err := netip.ParseAddr(strings.TrimSuffix(word, ":")); err == nil {
-			return text[:end], true
+		address = strings.TrimSuffix(word, ":")
+		if _, err := netip.ParseAddr(address); err == nil {
+			return text[:end], address, true
 		}
 		end += 1 + len(word)
 	}
-	return name, true
+	return name, "", true
 }

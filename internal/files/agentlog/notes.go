@@ -52,6 +52,15 @@ type notes [noteCount][]string
 
 func (n *notes) add(kind note, file string) { n[kind] = append(n[kind], file) }
 
+// unread returns the notes about input that was not read.
+func (n *notes) unread() *notes {
+	var unread notes
+	for _, kind := range []note{damaged, unreadable, notGzip, notText, special, noLines} {
+		unread[kind] = n[kind]
+	}
+	return &unread
+}
+
 // texts returns the notes that are about any file.
 func (n *notes) texts() []string {
 	var texts []string

@@ -11,14 +11,17 @@ import (
 type Logs struct {
 	Pools []*Pool  // one or more pools; the one with the most logs comes first
 	Notes []string // what the user should know about the input, such as the files without any event
+
+	// UnreadNotes are those of the notes that name input which was not read. The others are only about the events.
+	UnreadNotes []string
 }
 
 // A Pool is a set of members that probe each other.
 type Pool struct {
-	Name     string // LAN or WAN for Consul, and otherwise empty
-	Product  Product
-	Members  []Member // sorted by name
-	Warnings []Warning
+	Name    string // LAN or WAN for Consul, and otherwise empty
+	Product Product
+	Members []Member      // sorted by name
+	Errors  []*ErrorLines // the most frequent lines come first
 
 	runs []run // sorted by agent
 }
@@ -49,7 +52,8 @@ type Member struct {
 	// of a file or a pod replaces Alertmanager's random name, and that of a host replaces Swarm's.
 	Name string
 
-	HasLog bool
+	Address string // the IP address that the member advertises, by the latest event; empty if no line has one
+	HasLog  bool
 
 	// IsNameGuessed says that the name comes from a file name or a prefix, and that no line of any log confirms it.
 	IsNameGuessed bool
@@ -62,13 +66,6 @@ type Member struct {
 
 // A Span is a time from From to Until, both included.
 type Span struct{ From, Until time.Duration }
-
-// A Warning counts the lines of one kind that point to a mistake in the configuration, or to overload.
-type Warning struct {
-	Phrase  string // the words to search the logs for, such as "handler queue full"
-	Meaning string // the likely cause, such as "the agent is overloaded"
-	Lines   int
-}
 
 // Events returns the events of all logs in the order of time, without duplicates.
 func (p *Pool) Events() iter.Seq[Event] { return merge(p.runs, len(p.Members)) }

@@ -37,6 +37,9 @@ type reader struct {
 	streams  []*stream
 	notes    notes
 
+	complaints complaintTable
+	addresses  map[nameID]advertisement
+
 	aliases     map[nameID]nameID // the name of the source or the host for each random name
 	datacenters map[string]bool   // the datacenters that the logs name
 	visited     map[string]bool   // the real paths of files and directories
@@ -47,6 +50,8 @@ type reader struct {
 func newReader() *reader {
 	return &reader{
 		names:       newNameTable(),
+		complaints:  complaintTable{ids: map[Complaint]int32{}},
+		addresses:   map[nameID]advertisement{},
 		aliases:     map[nameID]nameID{},
 		datacenters: map[string]bool{},
 		visited:     map[string]bool{},
@@ -154,7 +159,7 @@ func (r *reader) finish(ctx context.Context) (Logs, error) {
 	if len(segments) == 0 {
 		return Logs{}, r.noLogsError()
 	}
-	return Logs{Pools: r.buildPools(segments), Notes: r.notes.texts()}, nil
+	return Logs{Pools: r.buildPools(segments), Notes: r.notes.texts(), UnreadNotes: r.notes.unread().texts()}, nil
 }
 
 // noLogsError gives the notes as the reasons why no file is a log.

@@ -105,15 +105,15 @@ func TestCovered(t *testing.T) {
 	}
 }
 
-func TestWarningsOfOverlappingFilesCountOnce(t *testing.T) {
+func TestErrorsOfOverlappingFilesCountOnce(t *testing.T) {
 	full := func(second float64) string {
 		return hclog(second, "[WARN]  agent.client.memberlist.lan: memberlist: handler queue full, dropping message")
 	}
 	logs := files{"a.log.1": full(1) + full(1) + full(2), "a.log": full(2) + full(3)}.read(t)
 
-	want := []Warning{{"handler queue full", "the agent is overloaded", 4}}
-	if got := logs.Pools[0].Warnings; !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
+	got := logs.Pools[0].Errors
+	if len(got) != 1 || got[0].Hint != overload || got[0].Phrase != "handler queue full" || len(got[0].Times) != 4 {
+		t.Errorf("got %v, want 4 lines of overload", got)
 	}
 }
 

@@ -41,6 +41,8 @@ func (l *line) readFields(f *fields) {
 	switch {
 	case strings.HasPrefix(f.caller, "memberlist_") || f.component == "memberlist TCPTransport":
 		l.setSoftware(dskit)
+	case f.component == "memberlist":
+		l.readModule(f.component)
 	case f.component == "cluster" && l.level == debugLevel:
 		l.setSoftware(alertmanager)
 	case f.caller != "":

@@ -15,6 +15,8 @@ type stream struct {
 	steps      int                         // the steps forward in time, minus those back
 	lastJoin   time.Duration
 	lastStart  time.Duration // the time of the last sign of a start
+	lastTime   time.Duration // the time of the last line that had one, or 0
+	wasWAN     bool          // that line was of the WAN pool
 	burst      burst
 	hasLevels  bool // an event has had a level
 	lacksTimes bool // an event has had no time
@@ -25,6 +27,10 @@ type segment struct {
 	entries   tape
 	spans     [withZone + 1]Span // the first and the last line of each precision
 	precision precision          // the precision of the events, or else the best one
+
+	complaints tape   // the error lines; the name of an entry is its number in the complaintTable
+	file       string // the file of the error lines
+	hasErrors  bool   // a complaint is about more than a successful join
 
 	hasInfo       bool // a line has had the level INFO or below
 	hasOtherLines bool // a line has been neither from memberlist nor from Serf
@@ -81,9 +87,10 @@ func (s *stream) add(l *line, name nameID) {
 	// Other lines without a level, such as banners, have only the time of an envelope, which may come late.
 	isTimed := l.precision != noTime && (l.level != noLevel || isEvent)
 
-	// Under systemd, Consul's option -syslog repeats each line without its level and its own time.
-	isCopy := isEvent && l.level == noLevel && s.hasLevels && s.source.hasPrefix
-	if isCopy {
+	if l.precision != noTime {
+		s.lastTime, s.wasWAN = l.at, l.isWAN
+	}
+	if isEvent && s.isCopy(l) {
 		return
 	}
 	if isEvent && !isTimed {
@@ -104,6 +111,10 @@ func (s *stream) add(l *line, name nameID) {
 		s.cover(l)
 	}
 }
+
+// isCopy reports whether a line of a library repeats an earlier one. Under systemd, Consul's option -syslog repeats
+// each line without its level and its own time.
+func (s *stream) isCopy(l *line) bool { return l.level == noLevel && s.hasLevels && s.source.hasPrefix }
 
 // followTime begins a segment if the time jumps back.
 func (s *stream) followTime(l *line) {
@@ -212,6 +223,10 @@ func (s *stream) startAtBurst(now time.Duration) {
 		for e := range whole.entries.since(b.before.entries) {
 			g.entries.add(e)
 		}
+		for e := range whole.complaints.since(b.before.complaints) {
+			g.complaints.add(e)
+		}
+		g.file, g.hasErrors = whole.file, whole.hasErrors
 		g.precision = whole.precision
 		g.hasPool = whole.hasPool
 		g.spans[g.precision] = Span{b.first.at, b.first.at}
@@ -254,7 +269,7 @@ func (s *stream) cover(l *line) {
 		s.lastStart = l.at
 	}
 
-	g.spans[l.precision] = g.spans[l.precision].with(Span{l.at, l.at})
+	g.spans[l.precision] = g.spans[l.precision].With(Span{l.at, l.at})
 	g.hasInfo = g.hasInfo || l.level != aboveInfo || l.software == alertmanager
 	g.hasOtherLines = g.hasOtherLines || (l.kind == 0 && !l.isOfLibrary)
 	if g.entries.isEmpty() {
@@ -274,8 +289,8 @@ func (g *segment) describe(l *line) {
 // span returns the time from the first to the last line, or the zero Span.
 func (g *segment) span() Span { return g.spans[g.precision] }
 
-// with returns the shortest span that includes both. The zero Span includes nothing.
-func (s Span) with(other Span) Span {
+// With returns the shortest span that includes both. The zero Span includes nothing.
+func (s Span) With(other Span) Span {
 	switch {
 	case s == Span{}:
 		return other

@@ -27,7 +27,7 @@ func (s stretch) family() wordKey { return wordKey{s.software(), s.source.family
 func (s stretch) span() Span {
 	var span Span
 	for _, g := range s.segments {
-		span = span.with(g.span())
+		span = span.With(g.span())
 	}
 	return span
 }
@@ -50,7 +50,7 @@ func (s stretch) findCoverage() {
 			if count > 0 && span != (Span{}) && rest[count].span().From-span.Until > longSilence {
 				break
 			}
-			span = span.with(rest[count].span())
+			span = span.With(rest[count].span())
 			hasInfo = hasInfo || rest[count].hasInfo
 		}
 

@@ -76,7 +76,7 @@ func shareSoftware(segments []*segment) {
 // findMentions sets g.mentions. It borrows places, which has two zeros for each name.
 func (g *segment) findMentions(places []int32) {
 	for e := range g.entries.all() {
-		if e.name == 0 || e.kind == warned {
+		if e.name == 0 {
 			continue
 		}
 

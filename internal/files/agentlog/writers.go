@@ -185,7 +185,7 @@ func (w *writerSearch) takeFirstJoins(open, all []stretch) {
 	beginnings := map[wordKey]Span{} // by family
 	for _, s := range all {
 		claims[claim{s.software(), s.segments[0].writer}]++
-		beginnings[s.family()] = beginnings[s.family()].with(s.segments[0].span())
+		beginnings[s.family()] = beginnings[s.family()].With(s.segments[0].span())
 	}
 
 	names := make([]nameID, len(open))

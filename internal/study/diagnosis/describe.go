@@ -35,7 +35,12 @@ func (e *evidence) describe(f finding) *Incident {
 	e.countLines(i)
 
 	for _, t := range f.culprits {
-		i.Culprits = append(i.Culprits, Culprit{Name: e.nameOf(t.member), Kind: t.kind, Evidence: e.evidenceFor(t)})
+		i.Culprits = append(i.Culprits, Culprit{
+			Name:     e.nameOf(t.member),
+			Kind:     t.kind,
+			Evidence: e.evidenceFor(t),
+			Address:  e.addressOf(t.member),
+		})
 	}
 	for _, side := range f.split.sides {
 		i.Sides = append(i.Sides, e.namesOf(side))
@@ -158,17 +163,19 @@ func (e *evidence) describeDeaths() []Death {
 	return deaths
 }
 
-// summary describes the pool after all of its events were read.
-func (p *pool) summary() Pool {
+// summary describes the pool after all of its events were read, and its incidents were judged.
+func (p *pool) summary(incidents []*Incident) Pool {
 	s := Pool{
 		Name:     p.title(),
 		Members:  max(p.givenSize, len(p.Members)),
-		Leaves:   p.leaveCount,
-		Warnings: []Warning{},
+		Leaves:   len(p.allLeaves),
+		Warnings: p.warnings(incidents),
 		Fetch:    []string{},
+
+		hasEnoughLogs: p.hasEnoughLogs(),
 	}
 
-	span := agentlog.Span{From: never}
+	start := never
 	for member, m := range p.Members {
 		switch {
 		case m.HasLog:
@@ -176,15 +183,16 @@ func (p *pool) summary() Pool {
 		case len(s.Fetch) < maxNames:
 			s.Fetch = append(s.Fetch, m.Name)
 		}
-		span.From = min(span.From, p.firstSigns[member])
-		span.Until = max(span.Until, p.endOfLog(id(member)), p.lastEvent)
+		start = min(start, p.firstSigns[member])
 	}
-	if span.From != never {
-		s.From, s.Until = p.timeOf(span.From), p.timeOf(span.Until)
+	for _, c := range p.clues {
+		if first := c.span().From; first != 0 {
+			start = min(start, first)
+		}
 	}
 
-	for _, w := range p.Warnings {
-		s.Warnings = append(s.Warnings, Warning(w))
+	if start != never {
+		s.From, s.Until = p.timeOf(start), p.timeOf(p.end())
 	}
 	return s
 }

@@ -25,14 +25,17 @@ func Diagnose(logs agentlog.Logs, options Options) *Report {
 		}
 
 		p := newPool(logsOfPool, size)
+		var incidents []*Incident
 		for h := range p.histories() {
-			if p.Name == agentlog.WAN {
-				ofWAN = append(ofWAN, h.incidents()...)
-			} else {
-				r.Incidents = append(r.Incidents, h.incidents()...)
-			}
+			incidents = append(incidents, h.incidents()...)
 		}
-		r.Pools = append(r.Pools, p.summary())
+
+		if p.Name == agentlog.WAN {
+			ofWAN = append(ofWAN, incidents...)
+		} else {
+			r.Incidents = append(r.Incidents, incidents...)
+		}
+		r.Pools = append(r.Pools, p.summary(incidents))
 	}
 	r.addWAN(ofWAN, logs.Pools)
 
@@ -40,7 +43,11 @@ func Diagnose(logs agentlog.Logs, options Options) *Report {
 	for i, incident := range r.Incidents {
 		incident.Number = i + 1
 	}
-	r.conclude(logs.Pools[0])
+	r.conclude()
+
+	if r.Verdict == WrongSetup { // this verdict needs no time, no level and no name of a writer
+		r.Notes = text.OrEmpty(logs.UnreadNotes)
+	}
 	return r
 }
 
@@ -72,26 +79,36 @@ func (e *evidence) isSmall() bool {
 }
 
 // conclude sets the verdict and the culprits of the report, and chooses the incident to show.
-func (r *Report) conclude(first *agentlog.Pool) {
+func (r *Report) conclude() {
 	r.Culprits = culpritsOf(r.Incidents)
+
+	r.Verdict = CannotTell
 	if len(r.Incidents) > 0 {
 		r.shown = slices.MaxFunc(r.Incidents, byImportance)
 		r.Verdict = r.shown.Verdict
-		return
-	}
-
-	witnesses := 0
-	for _, m := range first.Members {
-		if len(m.Covered) > 0 {
-			witnesses++
-		}
-	}
-
-	r.Verdict = CannotTell
-	if witnesses > 1 && 2*witnesses >= r.Pools[0].Members {
+	} else if r.Pools[0].hasEnoughLogs && !r.has(Persists) {
 		r.Verdict = Healthy
 	}
+
+	if r.has(ShowsWrongSetup) && rankOf(r.Verdict) < rankOf(WrongSetup) {
+		r.Verdict = WrongSetup
+	}
 }
+
+// warnings returns the warnings of all pools.
+func (r *Report) warnings() (all []Warning) {
+	for _, p := range r.Pools {
+		all = append(all, p.Warnings...)
+	}
+	return all
+}
+
+// has reports whether any warning has a status.
+func (r *Report) has(status Status) bool {
+	return slices.ContainsFunc(r.warnings(), func(w Warning) bool { return w.Status == status })
+}
+
+func rankOf(v Verdict) int { return slices.Index(verdicts, v) }
 
 // culpritsOf returns each culprit once for each kind of trouble. A known kind replaces the unknown one.
 func culpritsOf(incidents []*Incident) []Culprit {
@@ -116,9 +133,7 @@ func culpritsOf(incidents []*Incident) []Culprit {
 }
 
 func byImportance(a, b *Incident) int {
-	return cmp.Or(
-		slices.Index(verdicts, a.Verdict)-slices.Index(verdicts, b.Verdict),
-		a.Accusations-b.Accusations)
+	return cmp.Or(rankOf(a.Verdict)-rankOf(b.Verdict), a.Accusations-b.Accusations)
 }
 
 // Show chooses the incident that the text, the plot and the draft are about, by its number.

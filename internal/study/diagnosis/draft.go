@@ -23,9 +23,10 @@ type Draft struct {
 	FailedProbes int `json:"failed_probes"`
 }
 
-// AddDraft sets Draft, unless the shown incident has no known cause. It runs some small simulations.
+// AddDraft sets Draft, unless the shown incident has no known cause, or the setup is wrong, which no tuning corrects.
+// It runs some small simulations.
 func (r *Report) AddDraft(ctx context.Context) error {
-	if r.shown == nil {
+	if r.shown == nil || r.has(ShowsWrongSetup) {
 		return nil
 	}
 

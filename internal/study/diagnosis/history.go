@@ -55,6 +55,7 @@ type history struct {
 	refutations map[id][]time.Duration // when each agent refuted a suspicion
 	revivals    map[id][]time.Duration // when each agent refuted its death
 	starts      map[id][]time.Duration
+	probes      map[id][]time.Duration // when each agent had a failed probe that is no accusation; see complete
 
 	open        map[id]map[id]int // the index of each listing that has not ended, by member and agent
 	records     int
@@ -83,6 +84,7 @@ func (p *pool) histories() iter.Seq[*history] {
 			}
 
 			p.notePresence(event)
+			p.noteContact(event)
 			h.add(event)
 		}
 		yield(h.complete())
@@ -104,6 +106,7 @@ func (p *pool) newHistory() *history {
 		refutations: make(map[id][]time.Duration),
 		revivals:    make(map[id][]time.Duration),
 		starts:      make(map[id][]time.Duration),
+		probes:      make(map[id][]time.Duration),
 		open:        make(map[id]map[id]int),
 	}
 }
@@ -222,7 +225,7 @@ func (h *history) addLeave(member id, at time.Duration) {
 		return
 	}
 	h.leaves[member] = append(known, at)
-	h.leaveCount++
+	h.allLeaves = append(h.allLeaves, at)
 }
 
 // interrupt ends the young listings of a history that ends before the logs do. They would look as if they lasted.
@@ -241,7 +244,11 @@ func (h *history) complete() *history {
 	}
 
 	h.accusations = slices.DeleteFunc(h.accusations, func(a accusation) bool {
-		return isLeaving(a.accused, a.at) || h.isStartingUp(a.accused, a.at)
+		isExcused := isLeaving(a.accused, a.at) || h.isStartingUp(a.accused, a.at)
+		if isExcused && !a.isHearsay {
+			h.probes[a.accuser] = append(h.probes[a.accuser], a.at)
+		}
+		return isExcused
 	})
 	h.listings = slices.DeleteFunc(h.listings, func(l listing) bool { return isLeaving(l.member, l.from) })
 	h.open = nil

@@ -23,26 +23,40 @@ type pool struct {
 
 	coverage census // the census of the times that the logs cover
 
+	byAddress    map[string][]id // the members that advertise each address
+	clues        []clue          // the error lines
+	hasOneWriter bool            // all lines of the pool are from one log
+
 	// The other fields hold as far as the events were read.
 	presence   [][]agentlog.Span      // when the events show each member as part of the pool
 	firstSigns []time.Duration        // the time of the first line by or about each member, or never
 	arrivals   map[id]time.Duration   // when each member joined or started, if that is the first sign of it
 	leaves     map[id][]time.Duration // when each member left in good order
-	leaveCount int
+	allLeaves  []time.Duration        // the same times for all members together, ascending
+	contacts   []contact              // the joins of each member
 	lastEvent  time.Duration
+
+	causes       map[*agentlog.Hint]bool // the hints that explain an incident
+	unreachables set                     // the members for which that hint is agentlog.Unreachable
 }
 
 func newPool(logs *agentlog.Pool, givenSize int) *pool {
 	p := &pool{
-		Pool:      logs,
-		timing:    timingOf(logs),
-		givenSize: givenSize,
-		domain:    domainOf(logs.Members),
-		hasViews:  hasViews(logs),
-		presence:  make([][]agentlog.Span, len(logs.Members)),
-		arrivals:  make(map[id]time.Duration),
-		leaves:    make(map[id][]time.Duration),
+		Pool:         logs,
+		timing:       timingOf(logs),
+		givenSize:    givenSize,
+		domain:       domainOf(logs.Members),
+		hasViews:     hasViews(logs),
+		presence:     make([][]agentlog.Span, len(logs.Members)),
+		arrivals:     make(map[id]time.Duration),
+		leaves:       make(map[id][]time.Duration),
+		contacts:     newContacts(len(logs.Members)),
+		byAddress:    membersByAddress(logs.Members),
+		hasOneWriter: hasOneWriter(logs),
+		causes:       make(map[*agentlog.Hint]bool),
+		unreachables: make(set),
 	}
+	p.clues = p.cluesOf(logs.Errors)
 
 	var covered []agentlog.Span
 	for _, m := range logs.Members {

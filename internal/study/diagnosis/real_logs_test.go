@@ -17,7 +17,7 @@ import (
 )
 
 // The tests in this file read the logs of real agents. Each directory of testdata has one set, and its cause in
-// truth.txt.
+// truth.txt. The sets in testdata/setup are for setup_test.go.
 
 // logsOf returns the files of a set, and the culprits that its truth.txt names.
 func logsOf(t *testing.T, set string) (files, culprits []string) {
@@ -147,12 +147,14 @@ func TestACulpritAmongStarvedAgentsIsOnlyALead(t *testing.T) {
 
 func TestNoChoiceOfLogsBlamesAHealthyMember(t *testing.T) {
 	t.Parallel()
-	sets, err := os.ReadDir("testdata")
+	truths, err := filepath.Glob(filepath.Join("testdata", "*", "truth.txt"))
 	require.NoError(t, err)
+	require.NotEmpty(t, truths)
 
-	for _, set := range sets {
-		files, culprits := logsOf(t, set.Name())
-		culprits = append(culprits, truthOf(t, set.Name(), "other names")...) // as without the own log
+	for _, truth := range truths {
+		set := filepath.Base(filepath.Dir(truth))
+		files, culprits := logsOf(t, set)
+		culprits = append(culprits, truthOf(t, set, "other names")...) // as without the own log
 		choices := [][]string{files}
 		random := rand.New(rand.NewPCG(1, 1))
 		for i := range files {
@@ -166,7 +168,9 @@ func TestNoChoiceOfLogsBlamesAHealthyMember(t *testing.T) {
 		}
 
 		for _, chosen := range choices {
-			assert.Subset(t, culprits, namesOf(diagnoseFiles(t, chosen).Culprits), "%v", chosen)
+			r := diagnoseFiles(t, chosen)
+			assert.Subset(t, culprits, namesOf(r.Culprits), "%v", chosen)
+			assert.True(t, set == "no-udp" || !r.has(ShowsWrongSetup), "the setup is blamed in %v", chosen)
 		}
 	}
 }
@@ -174,7 +178,7 @@ func TestNoChoiceOfLogsBlamesAHealthyMember(t *testing.T) {
 // A loss is fitted only to the culprit's counts in a small pool. This test compares the counts of the whole pool.
 func TestDraftsGiveAboutTheCountsOfTheLogs(t *testing.T) {
 	t.Parallel()
-	checkDrafts(t, "crash", "loss-in", "no-udp", "stall", "partition")
+	checkDrafts(t, "crash", "loss-in", "stall", "partition")
 }
 
 func TestLongDraftsOfOtherLosses(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 
 // A Report is the result for all logs.
 type Report struct {
-	Verdict   Verdict     `json:"verdict"`  // the most definite verdict of any incident
+	Verdict   Verdict     `json:"verdict"`  // the most definite verdict of any incident or warning
 	Culprits  []Culprit   `json:"culprits"` // the culprits of all incidents, once for each kind of trouble
 	Pools     []Pool      `json:"pools"`
 	Incidents []*Incident `json:"incidents"`       // the deaths in the order of time
@@ -26,18 +26,20 @@ const (
 	Healthy      Verdict = "healthy"
 	CannotTell   Verdict = "cannot tell"
 	SpreadEvenly Verdict = "spread evenly"
+	WrongSetup   Verdict = "wrong setup"
 	Partition    Verdict = "partition"
 	HasCulprits  Verdict = "culprits"
 )
 
 // verdicts is in ascending order of importance.
-var verdicts = []Verdict{Healthy, CannotTell, SpreadEvenly, Partition, HasCulprits}
+var verdicts = []Verdict{Healthy, CannotTell, SpreadEvenly, WrongSetup, Partition, HasCulprits}
 
 // A Culprit is a member that is at fault.
 type Culprit struct {
 	Name     string `json:"name"`
 	Kind     Kind   `json:"kind"`
 	Evidence string `json:"evidence"` // sentences for people
+	Address  string `json:"address"`  // the address that the member advertises; empty if no line has it
 }
 
 // Kind is the kind of trouble that a culprit has.
@@ -63,14 +65,45 @@ type Pool struct {
 	Leaves   int       `json:"leaves"` // how often a member left in good order
 	Warnings []Warning `json:"warnings"`
 	Fetch    []string  `json:"fetch"` // some members whose logs are missing
+
+	hasEnoughLogs bool // the logs can show that the pool is healthy
 }
 
-// A Warning counts log lines that point to a mistake in the configuration, or to overload.
+// A Warning says what the error lines of one kind mean.
 type Warning struct {
-	Phrase  string `json:"phrase"`
+	Phrase  string `json:"phrase"` // the words to search the logs for
 	Meaning string `json:"meaning"`
 	Lines   int    `json:"lines"`
+
+	Cause  string `json:"cause"` // the name of the hint
+	Status Status `json:"status"`
+	Line   string `json:"line"` // one of the lines, without its time and level
+	Remedy string `json:"remedy"`
+
+	Members   []string `json:"members"`   // the members that the lines are about
+	Addresses []string `json:"addresses"` // the addresses that the lines are about
+
+	origin string // the start of a sentence that says who wrote the lines, about whom, and when
+	focus  string // a sentence that says where to look first; may be empty
+
+	isVague      bool // another warning may name the cause of this one
+	isOverByJoin bool // the writers could not start or join at first, but have joined later
 }
+
+// A Status says what a warning proves.
+type Status string
+
+// The statuses.
+const (
+	ShowsWrongSetup Status = Status(WrongSetup)
+	Persists        Status = "persists"        // the logs do not show an end of the lines
+	DuringIncident  Status = "during incident" // the lines may be its cause or its consequence
+	Harmless        Status = "harmless"
+	Transient       Status = "transient" // the lines have stopped
+)
+
+// statuses is in descending order of importance.
+var statuses = []Status{ShowsWrongSetup, Persists, DuringIncident, Harmless, Transient}
 
 // An Incident is a time in which probes failed or members were declared failed.
 type Incident struct {

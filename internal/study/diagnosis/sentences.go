@@ -15,13 +15,25 @@ func (e *evidence) reasonFor(f finding) string {
 	switch f.verdict {
 	case HasCulprits:
 		return e.culpritsReason(f)
+	case WrongSetup:
+		return "The setup is wrong: " + f.hint.Meaning + "."
 	case Partition:
 		return e.splitReason(f.split)
 	case SpreadEvenly:
 		return "The trouble is spread evenly, and no member stands out. Look for a cause that all share, such as the " +
 			"network, or a lack of CPU on all hosts."
 	}
-	return "Cannot tell which member is at fault. " + e.doubtReason(f)
+	return "Cannot tell which member is at fault. " + e.doubtReason(f) + e.addressSentences(f.leads)
+}
+
+// addressSentences says which addresses the first leads advertise. Each sentence follows a space.
+func (e *evidence) addressSentences(leads []trouble) (sentences string) {
+	for _, t := range leads[:min(len(leads), fewNames)] {
+		if address := e.addressOf(t.member); address != "" {
+			sentences += fmt.Sprintf(" %s advertises %s.", printableName(e.nameOf(t.member)), text.Printable(address))
+		}
+	}
+	return sentences
 }
 
 func (e *evidence) culpritsReason(f finding) string {
@@ -110,6 +122,8 @@ func (e *evidence) doubtReason(f finding) string {
 		return "The lines do not say which agent wrote them."
 	case len(e.logs) == 1:
 		return "One log cannot show whether its writer is at fault, or the members that it accuses."
+	case e.size == 2:
+		return "With two members, the logs cannot show which end of a failed probe is at fault."
 	case 2*len(e.logs) < e.size:
 		return fmt.Sprintf("%s of %s are too few.", text.Count(len(e.logs), "log"), text.Count(e.size, "member"))
 	case !e.isSmall() && e.isBurst():

@@ -17,32 +17,53 @@ const (
 	shownNames     = 12 // of a side of a partition, or of the culprits with one kind of trouble
 )
 
-// WriteText prints the incident to show, after a list of all incidents if there are several.
+// WriteText prints what the error lines mean, and then the incident to show. Several incidents are listed first.
 func (r *Report) WriteText(page text.Page) error {
 	if len(r.Incidents) > 1 {
 		if err := r.writeIncidents(page); err != nil {
 			return err
 		}
 	}
+	r.writeHeadings(page)
 
-	if r.shown == nil {
+	full, noted := r.chooseWarnings()
+	for _, w := range full {
+		page.Printf("\n")
+		w.write(page)
+	}
+
+	switch {
+	case r.shown != nil:
+		r.shown.write(page)
+	case r.Verdict != WrongSetup:
 		r.writeQuiet(page)
-	} else {
-		r.shown.write(page, len(r.Incidents) > 1)
 	}
 	if r.Draft != nil {
 		r.shown.writeDraft(page, r.Draft)
 	}
 
-	r.writeRemarks(page)
+	r.writeRemarks(page, noted)
 	return nil
 }
 
-// writeQuiet prints the report for logs without an incident.
+// writeHeadings prints the size and the time of the shown incident, or else of each pool.
+func (r *Report) writeHeadings(page text.Page) {
+	switch {
+	case r.shown == nil:
+		for _, p := range r.Pools {
+			writeParagraph(page, heading(p.Logs, p.Members, p.Name, p.From, p.Until))
+		}
+	case len(r.Incidents) > 1:
+		writeParagraph(page, fmt.Sprintf("Incident %d: %s", r.shown.Number, r.shown.heading()))
+	default:
+		writeParagraph(page, r.shown.heading())
+	}
+}
+
+// writeQuiet prints the verdict for logs without an incident or a wrong setup.
 func (r *Report) writeQuiet(page text.Page) {
 	leaves := 0
 	for _, p := range r.Pools {
-		writeParagraph(page, heading(p.Logs, p.Members, p.Name, p.From, p.Until))
 		leaves = max(leaves, p.Leaves)
 	}
 
@@ -52,17 +73,23 @@ func (r *Report) writeQuiet(page text.Page) {
 	}
 
 	page.Printf("\n")
-	if r.Verdict == Healthy {
+	switch {
+	case r.Verdict == Healthy:
 		writeParagraph(page, "Nothing is wrong in these logs: "+facts)
-		return
+	case r.has(Persists):
+		writeParagraph(page, "Cannot tell that the pool is healthy, because the logs do not show an end of these errors.")
+	default:
+		writeParagraph(page, "Cannot tell: too few members have a log at the level INFO. In these logs, "+facts)
+		writeFetch(page, r.Pools[0].Fetch)
 	}
-	writeParagraph(page, "Cannot tell: too few members have a log at the level INFO. In these logs, "+facts)
-	writeFetch(page, r.Pools[0].Fetch)
 }
 
 func heading(logs, members int, pool string, from, until time.Time) string {
 	sizes := fmt.Sprintf("%s of %s (%s)", text.Count(logs, "log"), text.Count(members, "member"), pool)
-	if logs == 0 {
+	switch {
+	case members == 0:
+		sizes = fmt.Sprintf("Error lines (%s)", pool)
+	case logs == 0:
 		sizes = fmt.Sprintf("Lines of unknown agents about %s (%s)", text.Count(members, "member"), pool)
 	}
 	if from.IsZero() {
@@ -87,13 +114,12 @@ func (i *Incident) headline() string {
 	return i.Reason
 }
 
-func (i *Incident) write(page text.Page, isOneOfSeveral bool) {
-	title := i.heading()
-	if isOneOfSeveral {
-		title = fmt.Sprintf("Incident %d: %s", i.Number, title)
-	}
-	writeParagraph(page, title)
+func (i *Incident) write(page text.Page) {
 	page.Printf("\n")
+	if i.Verdict == WrongSetup {
+		writeParagraph(page, "This explains "+i.consequences()+". No tuning helps, so correct the setup first.")
+		return
+	}
 
 	writeParagraph(page, i.Reason)
 	i.writeCulprits(page)
@@ -106,6 +132,18 @@ func (i *Incident) write(page text.Page, isOneOfSeveral bool) {
 	i.writeTimeline(page)
 	page.Printf("\n")
 	writeParagraph(page, strings.Join(i.deathSentences(), " "))
+}
+
+// consequences returns words such as "12 failed probes, and why members were declared failed (3 times)".
+func (i *Incident) consequences() string {
+	var parts []string
+	if i.Accusations > 0 {
+		parts = append(parts, text.Count(i.Accusations, "failed probe"))
+	}
+	if len(i.Deaths) > 0 {
+		parts = append(parts, "why members were declared failed ("+times(len(i.Deaths))+")")
+	}
+	return strings.Join(parts, ", and ")
 }
 
 // kinds has the words for each kind of trouble: for one culprit, for several, and what to do.
@@ -129,15 +167,33 @@ func (i *Incident) writeCulprits(page text.Page) {
 
 		switch {
 		case len(names) == 1:
-			writeItem(page, fmt.Sprintf("%s %s. %s %s", printableName(names[0]), k.one, culprits[0].Evidence, k.advice))
+			claim := fmt.Sprintf("%s %s. %s", printableName(names[0]), k.one, culprits[0].Evidence)
+			writeItem(page, claim+" "+k.advice+" "+addressSentence(culprits))
 		case len(names) > 1:
-			writeItem(page, fmt.Sprintf("%s %s. %s", firstNames(names, shownNames), k.several, k.advice))
+			claim := fmt.Sprintf("%s %s.", firstNames(names, shownNames), k.several)
+			writeItem(page, claim+" "+k.advice+" "+addressSentence(culprits))
 		}
 	}
 
 	if i.Verdict == HasCulprits && len(i.Leads) > 0 {
 		writeParagraph(page, fmt.Sprintf("Also check %s, for which the evidence is not enough.", someNames(i.Leads)))
 	}
+}
+
+// addressSentence says which addresses some culprits advertise. It is empty unless the logs have all of them.
+func addressSentence(culprits []Culprit) string {
+	var addresses []string
+	for _, c := range culprits {
+		addresses = append(addresses, c.Address)
+	}
+
+	switch {
+	case slices.Contains(addresses, ""):
+		return ""
+	case len(addresses) == 1:
+		return "It advertises " + someNames(addresses) + "."
+	}
+	return "They advertise " + firstNames(addresses, shownNames) + "."
 }
 
 func (i *Incident) writeSides(page text.Page) {
@@ -182,14 +238,11 @@ func writeFetch(page text.Page, names []string) {
 	writeParagraph(page, "Fetch next: the logs of "+firstNames(names, maxNames)+".")
 }
 
-// writeRemarks prints the warnings in the logs, and the notes about the input.
-func (r *Report) writeRemarks(page text.Page) {
+// writeRemarks prints some warnings as notes, and the notes about the input.
+func (r *Report) writeRemarks(page text.Page, warnings []Warning) {
 	var remarks note.List
-	for _, p := range r.Pools {
-		for _, w := range p.Warnings {
-			lines := text.Count(w.Lines, "line")
-			remarks = append(remarks, note.Newf("the logs have %s with %q: %s", lines, w.Phrase, w.Meaning))
-		}
+	for _, w := range warnings {
+		remarks = append(remarks, w.note())
 	}
 	remarks.AddTexts(note.General, r.Notes...)
 

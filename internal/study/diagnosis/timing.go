@@ -21,8 +21,10 @@ const (
 	tuneWithAdvise = "gossip advise takes the same flags."
 	tuneLibrary    = "If you can change the program's memberlist.Config, gossip advise takes the same flags. It " +
 		"prints Consul's names for the fields, such as probe_interval for ProbeInterval."
-	tuneNomad = "Nomad has no settings for failure detection, so only removing the cause helps."
-	tuneSerf  = "Serf's agent has only one setting for failure detection: -profile=wan makes it slower and more " +
+	tuneNothing = " has no settings for failure detection, so only removing the cause helps."
+	tuneNomad   = string(agentlog.Nomad) + tuneNothing
+	tuneSwarm   = string(agentlog.Swarm) + tuneNothing
+	tuneSerf    = "Serf's agent has only one setting for failure detection: -profile=wan makes it slower and more " +
 		"tolerant. To try it, use --preset consul-wan --param gossip_nodes=4."
 	tuneAlertmanager = "Alertmanager has --cluster.probe-interval and --cluster.probe-timeout, but no flags for " +
 		"suspicions or retransmissions. To try a value, add --param probe_interval=2s."
@@ -47,6 +49,8 @@ func timingOf(p *agentlog.Pool) timing {
 		lan.howToTune = tuneWithAdvise
 	case agentlog.Serf:
 		lan.howToTune = tuneSerf
+	case agentlog.Swarm:
+		lan.howToTune = tuneSwarm
 	case agentlog.Alertmanager:
 		lan.howToTune = tuneAlertmanager
 	default:

@@ -115,7 +115,7 @@ func (e *evidence) classify(t *trouble, times []time.Duration, noise float64) {
 	crash, hasCrashed := e.lastingOutage(*t)
 
 	switch {
-	case t.onlyTCP >= 3 && float64(t.onlyTCP) >= 0.9*float64(t.witnessed):
+	case lacksUDP(t.onlyTCP, t.witnessed):
 		t.kind = NoUDP
 	case hasCrashed:
 		t.kind = Crashed
@@ -137,12 +137,13 @@ func (e *evidence) classify(t *trouble, times []time.Duration, noise float64) {
 // wasSilentIn reports whether the log of a member covers the incident, and has no failed probe in most of some outages.
 // A member that is cut off refutes a suspicion at the end too, but it goes on probing until then.
 func (e *evidence) wasSilentIn(outages []agentlog.Span, member id) bool {
-	var probes []time.Duration
+	probes := slices.Clone(e.probes[member])
 	for _, a := range e.accusationsOf[member] {
 		if a.accuser == member && !a.isHearsay {
 			probes = append(probes, a.at)
 		}
 	}
+	slices.Sort(probes)
 
 	silent := 0
 	for _, outage := range outages {

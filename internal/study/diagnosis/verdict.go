@@ -2,6 +2,8 @@ package diagnosis
 
 import (
 	"slices"
+
+	"gossip/internal/files/agentlog"
 )
 
 // A finding is the judgment of one incident.
@@ -11,6 +13,7 @@ type finding struct {
 	culprits []trouble // the clearest comes first
 	leads    []trouble
 	split    split
+	hint     *agentlog.Hint // the cause, if the verdict is WrongSetup
 }
 
 // A doubt is a reason to blame nobody. Of several, the last one in this list is reported.
@@ -25,7 +28,9 @@ const (
 )
 
 // judge applies the rule to an incident. incidents is the number of incidents in the logs.
-func (e *evidence) judge(incidents int) finding {
+func (e *evidence) judge(incidents int) finding { return e.withSetup(e.judgeAccusations(incidents)) }
+
+func (e *evidence) judgeAccusations(incidents int) finding {
 	if s, found := e.completeSplit(); found {
 		return finding{verdict: Partition, split: s}
 	}

@@ -40,8 +40,10 @@ func times(count int) string {
 	return text.Thousands(count) + " times"
 }
 
-// someNames returns a printable list of names that counts those beyond the first three.
-func someNames(names []string) string { return firstNames(names, 3) }
+const fewNames = 3
+
+// someNames returns a printable list of names that counts those beyond the first few.
+func someNames(names []string) string { return firstNames(names, fewNames) }
 
 func firstNames(names []string, limit int) string {
 	if len(names) == limit+1 { // one more name is no longer than its count

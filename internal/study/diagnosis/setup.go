@@ -1,0 +1,175 @@
+package diagnosis
+
+import (
+	"net/netip"
+	"slices"
+	"time"
+
+	"gossip/internal/files/agentlog"
+)
+
+// This file decides whether a wrong setup has caused an incident.
+
+// lacksUDP reports whether TCP has answered so many of the failed probes that packet loss cannot be the cause.
+func lacksUDP(onlyTCP, all int) bool { return onlyTCP >= 3 && float64(onlyTCP) >= 0.9*float64(all) }
+
+// withSetup replaces a finding if a wrong setup explains the incident, and remembers that cause for the warnings.
+func (e *evidence) withSetup(f finding) finding {
+	for _, c := range e.clues {
+		if c.hint.Class == agentlog.OfSetup && e.isCausedBy(c) {
+			return e.blameSetup(c.hint)
+		}
+	}
+
+	if members := e.unreachable(); members != nil && e.isExplainedBy(setOf(members)) {
+		for _, member := range members {
+			e.unreachables[member] = true
+		}
+		return e.blameSetup(agentlog.Unreachable)
+	}
+
+	// Loss and partitions leave these lines too, so they never replace a culprit or a partition.
+	hasLinesOfUDP := slices.ContainsFunc(e.clues, func(c clue) bool { return c.hint == agentlog.NoUDP })
+	switch {
+	case !hasLinesOfUDP:
+	case slices.ContainsFunc(f.culprits, func(t trouble) bool { return t.kind == NoUDP }):
+		e.causes[agentlog.NoUDP] = true
+	case f.verdict != HasCulprits && f.verdict != Partition && e.isUDPBlocked():
+		return e.blameSetup(agentlog.NoUDP)
+	}
+	return f
+}
+
+func (e *evidence) blameSetup(hint *agentlog.Hint) finding {
+	e.causes[hint] = true
+	return finding{verdict: WrongSetup, hint: hint}
+}
+
+// isCausedBy reports whether a clue has many lines during the incident, and their members account for the incident.
+func (e *evidence) isCausedBy(c clue) bool {
+	if e.hasMoved(c) {
+		return false
+	}
+
+	span := widened(e.span, e.intervals(briefTime))
+	members := make(set)
+	count := 0
+	for _, lines := range c.lines {
+		during := between(lines.Times, span.From, span.Until)
+		if subject := e.subjectOf(lines); len(during) > 0 && subject != agentlog.Nobody {
+			members[subject] = true
+			count += len(during)
+		}
+	}
+
+	// A damaged packet of a lossy member fails to decrypt too, but that is rare.
+	const accusationsPerLine = 10
+	return count > 0 && accusationsPerLine*count >= len(e.accusations) && e.isExplainedBy(members)
+}
+
+// hasMoved reports whether a clue is about a name with two addresses, and the pool has later taken in a member at the
+// second one. Then the member has changed its address, or has been renamed.
+func (p *pool) hasMoved(c clue) bool {
+	if c.hint != agentlog.SameName {
+		return false
+	}
+
+	end := c.span().Until
+	return slices.ContainsFunc(c.lines, func(lines *agentlog.ErrorLines) bool {
+		return slices.ContainsFunc(p.byAddress[agentlog.HostOf(lines.Target)], func(member id) bool {
+			return p.contacts[member].lastJoin > end
+		})
+	})
+}
+
+// isUDPBlocked reports whether nearly all probes of the incident were answered over TCP. If the logs are enough to show
+// that this happened only now and then, UDP is not blocked.
+func (e *evidence) isUDPBlocked() bool {
+	isOccasional := e.isSmall() && e.hasEnoughLogs()
+	return lacksUDP(countOnlyTCP(e.accusations)) && !isOccasional
+}
+
+// countOnlyTCP counts the accusations that TCP has answered, and all that are no hearsay.
+func countOnlyTCP(accusations []accusation) (onlyTCP, all int) {
+	for _, a := range accusations {
+		if a.isOnlyTCP {
+			onlyTCP++
+		}
+		if !a.isHearsay {
+			all++
+		}
+	}
+	return onlyTCP, all
+}
+
+// unreachable returns the members that run, but that the others cannot reach at their addresses.
+func (e *evidence) unreachable() (members []id) {
+	var network netip.Prefix
+	if len(e.deaths) > 0 {
+		network = e.networkOfLiving()
+	}
+
+	for member := range e.deathsOf {
+		if e.addressOf(member) != "" && (e.isOnlyOutbound(member) || e.failsInOtherNetwork(member, network)) {
+			members = append(members, member)
+		}
+	}
+	slices.Sort(members)
+	return members
+}
+
+// isOnlyOutbound reports whether a member can open connections, but nothing else arrives at it. Then TCP answers its
+// own probes, and nothing answers those of the others.
+func (e *evidence) isOnlyOutbound(member id) bool {
+	var made, received []accusation
+	for _, a := range e.accusationsOf[member] {
+		if a.accuser == member {
+			made = append(made, a)
+		} else {
+			received = append(received, a)
+		}
+	}
+
+	answered, _ := countOnlyTCP(received)
+	return lacksUDP(countOnlyTCP(made)) && len(received) > 0 && answered == 0
+}
+
+// failsInOtherNetwork reports whether a member has an address outside a network, was declared failed as soon as it had
+// joined, and has not ended then.
+func (e *evidence) failsInOtherNetwork(member id, network netip.Prefix) bool {
+	address, err := netip.ParseAddr(e.addressOf(member))
+	if err != nil || !network.IsValid() || network.Contains(address) {
+		return false
+	}
+
+	first := e.deathsOf[member][0]
+	arrival, hasArrived := e.arrivals[member]
+	failsAtOnce := hasArrived && first.from-arrival <= e.intervals(briefTime)
+
+	const sign = 10 * time.Second // how long a log must go on to show that its writer runs
+	keepsRunning := first.until != never || e.endOfLog(member) > first.from+sign
+	return failsAtOnce && keepsRunning && len(e.starts[member]) < 2
+}
+
+// networkOfLiving returns the /16 or else the /8 that has all members that most agents never declared failed. It is
+// invalid if there is none.
+func (e *evidence) networkOfLiving() netip.Prefix {
+	var addresses []netip.Addr
+	for _, member := range e.present {
+		address, err := netip.ParseAddr(e.addressOf(member))
+		if err == nil && !slices.ContainsFunc(e.deathsOf[member], e.isWidelyKnown) {
+			addresses = append(addresses, address)
+		}
+	}
+	if addresses == nil {
+		return netip.Prefix{}
+	}
+
+	for _, bits := range []int{16, 8} {
+		network := netip.PrefixFrom(addresses[0], bits).Masked()
+		if !slices.ContainsFunc(addresses, func(a netip.Addr) bool { return !network.Contains(a) }) {
+			return network
+		}
+	}
+	return netip.Prefix{}
+}

@@ -1,0 +1,109 @@
+package diagnosis
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/note"
+	"gossip/internal/base/text"
+)
+
+// This file prints what the error lines mean.
+
+// shownWarnings is the number of warnings that get their line and their remedy. The others become notes.
+const shownWarnings = 3
+
+// leadIns has the words before the meaning of a warning.
+var leadIns = map[Status]string{
+	ShowsWrongSetup: "Wrong setup",
+	Persists:        "Unresolved",
+	DuringIncident:  "Possible cause",
+	Harmless:        "Harmless",
+	Transient:       "Earlier in the logs",
+}
+
+// chooseWarnings returns the warnings to print in full, and those that get a note. Each cause appears once, although
+// Consul's servers have it in two pools.
+func (r *Report) chooseWarnings() (full, noted []Warning) {
+	all := r.warnings()
+	slices.SortStableFunc(all, byStatus)
+
+	isKnown := make(map[string]bool)
+	for _, w := range all {
+		isExplained := w.isVague && slices.ContainsFunc(all, w.followsFrom)
+		wouldDistract := w.isOverByJoin && r.Verdict == WrongSetup
+		if isKnown[w.Cause] || isExplained || wouldDistract {
+			continue
+		}
+		isKnown[w.Cause] = true
+
+		if r.isPartOfAnswer(w) && len(full) < shownWarnings {
+			full = append(full, w)
+		} else {
+			noted = append(noted, w)
+		}
+	}
+	return full, noted
+}
+
+// followsFrom reports whether another warning names the cause of a vague one.
+func (w Warning) followsFrom(other Warning) bool {
+	isMoreDefinite := byStatus(other, w) < 0 && other.Status == ShowsWrongSetup
+	isMoreExact := other.Status == w.Status && !other.isVague
+	return isMoreDefinite || isMoreExact
+}
+
+// isPartOfAnswer reports whether a warning decides the verdict, or is the best that the logs have.
+func (r *Report) isPartOfAnswer(w Warning) bool {
+	switch w.Status {
+	case ShowsWrongSetup:
+		return true
+	case Persists:
+		return r.Verdict == CannotTell
+	case Harmless:
+		return r.shown == nil && r.Verdict != WrongSetup
+	case DuringIncident:
+		return r.Verdict == CannotTell && !w.isVague
+	}
+	return r.Verdict == CannotTell && r.shown == nil && !r.has(Persists)
+}
+
+// write prints the meaning of a warning, one of its lines, and the remedy.
+func (w Warning) write(page text.Page) {
+	writeParagraph(page, leadIns[w.Status]+": "+w.Meaning+".")
+
+	writeIndented(page, "  ", w.origin+":")
+	writeIndented(page, "    ", text.Printable(w.Line))
+
+	if w.isOverByJoin {
+		writeIndented(page, "  ", "The join succeeded later, which is normal.")
+		return
+	}
+	writeIndented(page, "  ", w.focus+" "+w.Remedy)
+}
+
+func writeIndented(page text.Page, indent, paragraph string) {
+	lines := text.Wrap(paragraph, text.Width-len(indent))
+	page.Printf("%s%s\n", indent, strings.Join(lines, "\n"+indent))
+}
+
+// note returns a warning in one sentence.
+func (w Warning) note() note.Note {
+	lines := text.Count(w.Lines, "line")
+	switch {
+	case w.isOverByJoin:
+		return note.Newf("the logs have %s with %q, but the join succeeded later, which is normal", lines, w.Phrase)
+	case w.isVague:
+		return note.Newf("the logs have %s such as %q", lines, w.Line)
+	}
+
+	sentence := fmt.Sprintf("the logs have %s with %q: %s", lines, w.Phrase, w.Meaning)
+	switch w.Status {
+	case Transient:
+		sentence += "; that has stopped"
+	case Harmless:
+		sentence += "; that is harmless"
+	}
+	return note.Newf("%s", sentence)
+}
