@@ -25,22 +25,27 @@ type Complaint struct {
 	IsOfStart bool
 }
 
-// A pattern is a compiled phrase of a hint.
+// A pattern is a compiled phrase of a hint. It matches only at the start of a text.
 type pattern struct {
 	*regexp.Regexp
 	hint  *Hint
+	rank  int    // the position of the phrase in the table
 	words string // the text with which each match begins
 }
 
-var patterns = sync.OnceValue(func() (all []pattern) {
+// patternsByInitial has the patterns for each first byte.
+var patternsByInitial = sync.OnceValue(func() *[256][]*pattern {
+	var index [256][]*pattern
+	rank := 0
 	for _, hint := range hints {
 		for _, phrase := range hint.phrases {
-			expression := regexp.MustCompile(phrase)
-			words, _ := expression.LiteralPrefix()
-			all = append(all, pattern{expression, hint, words})
+			words, _ := regexp.MustCompile(phrase).LiteralPrefix()
+			p := &pattern{regexp.MustCompile("^" + phrase), hint, rank, words}
+			index[words[0]] = append(index[words[0]], p)
+			rank++
 		}
 	}
-	return all
+	return &index
 })
 
 // A slot is the place of a name in a line in lower case: between two texts, or from one text to the end of the word.
@@ -106,23 +111,33 @@ func (l *line) isLibraryError(message string) bool {
 
 // matchHint reports whether a text has a phrase of a hint, and stores its meaning.
 func (l *line) matchHint(message string) bool {
-	lower := lowerASCII(message)
-	for _, p := range patterns() {
-		if !strings.Contains(lower, p.words) {
-			continue
-		}
-		match := p.FindStringIndex(lower)
-		if match == nil {
+	p, start := firstPattern(lowerASCII(message))
+	if p == nil {
+		return false
+	}
+
+	l.quote = quoteOf(message, start)
+	l.complaint = complaintOf(p.hint, l.quote)
+	l.complaint.Phrase = phraseOf(message[start : start+len(p.words)])
+	return true
+}
+
+// firstPattern returns the first pattern of the table that matches at the start of a word, or nil.
+func firstPattern(lower string) (first *pattern, start int) {
+	index := patternsByInitial()
+	for i := range len(lower) {
+		if i > 0 && 'a' <= lower[i-1] && lower[i-1] <= 'z' {
 			continue
 		}
 
-		start := match[0]
-		l.quote = quoteOf(message, start)
-		l.complaint = complaintOf(p.hint, l.quote)
-		l.complaint.Phrase = phraseOf(message[start : start+len(p.words)])
-		return true
+		for _, p := range index[lower[i]] {
+			isEarlier := first == nil || p.rank < first.rank
+			if isEarlier && strings.HasPrefix(lower[i:], p.words) && p.MatchString(lower[i:]) {
+				first, start = p, i
+			}
+		}
 	}
-	return false
+	return first, start
 }
 
 // phraseOf removes what follows the words of a phrase.

@@ -2,6 +2,7 @@ package agentlog
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -83,7 +84,7 @@ func TestHintsInTheLinesOfPrograms(t *testing.T) {
 }
 
 func TestEachPhraseBeginsWithWordsToSearchFor(t *testing.T) {
-	for _, p := range patterns() {
+	for _, p := range slices.Concat(patternsByInitial()[:]...) {
 		assert.Regexp(t, regexp.MustCompile(`^[a-z' /-]{8,}`), p.words, p.String())
 	}
 }

@@ -90,10 +90,14 @@ func (p *pool) joinTimes() map[writer]time.Duration {
 	return times
 }
 
-// wouldShowJoin reports whether the log of an agent has a line for each successful join.
+// wouldShowJoin reports whether the log of an agent has its start, and would have a line for a successful join.
 func (p *pool) wouldShowJoin(agent id) bool {
+	if agent == agentlog.Nobody {
+		return false
+	}
+
 	logsJoins := p.usesSerf() || p.Product == agentlog.Dskit
-	return logsJoins && agent != agentlog.Nobody && p.hasInfoLog(agent)
+	return logsJoins && p.hasInfoLog(agent) && p.contacts[agent].started != 0
 }
 
 func (p *pool) usesSerf() bool {

@@ -140,6 +140,34 @@ func (p *pool) endOfLog(member id) time.Duration {
 	return covered[len(covered)-1].Until
 }
 
+// end returns the time of the last line of any log, or 0.
+func (p *pool) end() time.Duration {
+	end := p.lastEvent
+	for member := range p.Members {
+		end = max(end, p.endOfLog(id(member)))
+	}
+	for _, lines := range p.Errors {
+		end = max(end, lines.EndOfLog)
+	}
+	return end
+}
+
+// hasEnoughLogs reports whether the logs can show that the pool is healthy: at least two members, and half of all, have
+// a log at the level INFO.
+func (p *pool) hasEnoughLogs() bool {
+	witnesses := p.countInfoLogs()
+	return witnesses > 1 && 2*witnesses >= max(p.givenSize, len(p.Members))
+}
+
+func (p *pool) countInfoLogs() (count int) {
+	for member := range p.Members {
+		if p.hasInfoLog(id(member)) {
+			count++
+		}
+	}
+	return count
+}
+
 // A census counts how many of some spans include a time. Its lists are ascending.
 type census struct{ starts, ends []time.Duration }
 

@@ -43,8 +43,12 @@ type weighing struct {
 
 // weigh returns what a clue proves, and the part of it that does. That part is empty if the clue needs no mention.
 func (w weighing) weigh(c clue) (clue, Status) {
+	// In an incident, the members break a few connections too, which look like those of another program.
+	const few = 3
+	mayBeOfMembers := c.count() < few && len(w.incidents) > 0
+
 	switch {
-	case c.hint.Class == agentlog.Harmless && c.count() < 3 && len(w.incidents) > 0: // members break connections too
+	case c.hint.Class == agentlog.Harmless && mayBeOfMembers:
 		return clue{}, Harmless
 	case c.hint.Class == agentlog.Harmless:
 		return c, Harmless
@@ -57,17 +61,14 @@ func (w weighing) weigh(c clue) (clue, Status) {
 	}
 
 	open := c.onlyAt(w.isOpen)
-	if slices.ContainsFunc(open.lines, w.isLockedOut) {
+	switch {
+	case slices.ContainsFunc(open.lines, w.isLockedOut):
 		return open, ShowsWrongSetup
-	}
-	if open.lines == nil && len(w.incidents) > 0 {
-		return open, Transient
-	}
-	if open.lines == nil {
+	case open.lines == nil && len(w.incidents) > 0:
+		return clue{}, Transient
+	case open.lines == nil:
 		return c, Transient
-	}
-
-	if c.hint.Class == agentlog.OfSetup {
+	case c.hint.Class == agentlog.OfSetup:
 		return open, w.statusByTime(open, ShowsWrongSetup)
 	}
 	return w.weighAgainstOutages(open)
@@ -96,8 +97,8 @@ func (w weighing) weighAgainstOutages(c clue) (clue, Status) {
 	}
 	unexplained := c.onlyAt(isUnexplained)
 
-	// If the probes go over TCP too, a closed port would make them fail.
-	wouldFailProbes := c.hint == agentlog.NoTCP && w.hasOnlyTCP && w.coverage.starts != nil
+	// If the probes go over TCP too, a closed port would make them fail, and a log at the level INFO would show that.
+	wouldFailProbes := c.hint == agentlog.NoTCP && w.hasOnlyTCP && w.countInfoLogs() > 0
 
 	lasting := Persists
 	if c.hint.Class == agentlog.OfLink && !wouldFailProbes {
@@ -192,28 +193,4 @@ func goesOn(times []time.Duration, end time.Duration) bool {
 
 	const usualRetry = time.Minute // joins and push/pull repeat within this time
 	return len(latest) > 0 && end-latest[len(latest)-1] <= usualRetry+2*longestGap
-}
-
-// end returns the time of the last line of any log, or 0.
-func (p *pool) end() time.Duration {
-	end := p.lastEvent
-	for member := range p.Members {
-		end = max(end, p.endOfLog(id(member)))
-	}
-	for _, lines := range p.Errors {
-		end = max(end, lines.EndOfLog)
-	}
-	return end
-}
-
-// hasEnoughLogs reports whether the logs can show that the pool is healthy: at least two members, and half of all, have
-// a log at the level INFO.
-func (p *pool) hasEnoughLogs() bool {
-	witnesses := 0
-	for member := range p.Members {
-		if p.hasInfoLog(id(member)) {
-			witnesses++
-		}
-	}
-	return witnesses > 1 && 2*witnesses >= max(p.givenSize, len(p.Members))
 }
