@@ -92,12 +92,14 @@ func TestEachPhraseBeginsWithWordsToSearchFor(t *testing.T) {
 func TestTheReasonOnAFurtherLineHasTheWriterAndTheTimeOfTheFirst(t *testing.T) {
 	failure := hclog(5, "[WARN]  agent: Join cluster failed, will retry") +
 		"  | \t* Failed to join 192.0.2.4: dial tcp 192.0.2.4:8301: i/o timeout\n"
-	pool := files{"pods.log": prefixed("[pod/a/consul] ", start(1, "a")+failure)}.read(t).Pools[0]
+	for _, prefix := range []string{"", "[pod/a/consul] ", "Mar 05 17:00:05 a consul[7]: "} {
+		pool := files{"all.log": prefixed(prefix, start(1, "a")+failure)}.read(t).Pools[0]
 
-	assert.Len(t, pool.Members, 1)
-	assert.Len(t, pool.Errors, 2)
-	for _, lines := range pool.Errors {
-		assert.Equal(t, ID(0), lines.Agent)
-		assert.Equal(t, 5.0, secondOf(lines.Times[0]))
+		assert.Len(t, pool.Members, 1, prefix)
+		assert.Len(t, pool.Errors, 2, prefix)
+		for _, lines := range pool.Errors {
+			assert.Equal(t, ID(0), lines.Agent, prefix)
+			assert.Equal(t, 5.0, secondOf(lines.Times[0]), prefix)
+		}
 	}
 }

@@ -78,7 +78,7 @@ func (b *builder) addErrors(l log, isWAN bool) {
 	agent := b.ids[l.agent]
 	end := addYears(l.span().Until, b.years)
 	for e := range l.complaints.all() {
-		at := addYears(e.at, b.years)
+		at := max(0, addYears(e.at, b.years)) // a time is of no use if its year stays unknown
 		isError := b.complaints.firsts[e.name].Hint != JoinSucceeded // a success may be of a second agent of this name
 		isCounted := isError && at != 0 && at <= b.counted[agent]
 		if isCounted || b.isOfWAN(l, e) != isWAN {

@@ -87,7 +87,8 @@ func (s *stream) add(l *line, name nameID) {
 	// Other lines without a level, such as banners, have only the time of an envelope, which may come late.
 	isTimed := l.precision != noTime && (l.level != noLevel || isEvent)
 
-	if l.precision != noTime {
+	// A further line of an error has at most the time of its envelope, which may lack the year and the zone.
+	if isTimed || (l.precision != noTime && l.precision >= s.current().precision) {
 		s.lastTime, s.wasWAN = l.at, l.isWAN
 	}
 	if isEvent && s.isCopy(l) {

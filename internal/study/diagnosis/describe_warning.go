@@ -154,7 +154,7 @@ func (w weighing) focusOf(c clue) string {
 	case len(names.values) > 1:
 		return someNames(names.values) + " have not joined the pool."
 	case lockedOut != nil:
-		return "No later line shows a successful join."
+		return "These lines show no later success. If there was one, the errors of a start are normal."
 	}
 
 	if !c.hint.HasTwoEnds {
