@@ -121,6 +121,9 @@ func (o *diagnoseOptions) run(ctx context.Context, c *cli, paths []string) error
 	if o.figure.plot == "" {
 		return nil
 	}
+	if len(report.Incidents) == 0 && report.Pools[0].From.IsZero() {
+		return problem.Usagef("cannot plot a timeline, because the lines have no times").WithHint("omit --plot")
+	}
 	return o.figure.savePlot(c, report.Chart())
 }
 

@@ -59,7 +59,7 @@ var (
 	}
 	targetSlots = []slot{
 		{"theirs: ", ""}, {"another node at ", ""}, {"addrs=", ""}, {"failed to resolve ", ": "}, {"dial tcp ", ""},
-		{"failed to join ", ": "}, {"addr=", ""},
+		{"failed to join ", ": "}, {"failed to send gossip to ", ": "}, {"addr=", ""},
 	}
 	senderSlots = []slot{{"from=", ""}, {"remote=", ""}}
 )
@@ -70,7 +70,7 @@ func (l *line) readComplaint(whole, message string) {
 
 	// Below the level WARN, other parts of a program log what users have typed, such as a query for these phrases.
 	isMinor := l.level == debugLevel || l.level == infoLevel
-	mayBeOfJoin := l.level == infoLevel && l.isOfJoin(message)
+	mayBeOfJoin := l.level == infoLevel && mentionsJoin(message)
 	if hasOtherMeaning || (isMinor && !l.isFromLibrary() && !mayBeOfJoin) {
 		return
 	}
@@ -91,14 +91,16 @@ func (l *line) readComplaint(whole, message string) {
 	}
 }
 
-// isOfJoin reports whether a message of the agent itself may say that its join has succeeded.
-func (l *line) isOfJoin(message string) bool {
+// mentionsJoin reports whether a message of the agent itself may say that its join has succeeded.
+func mentionsJoin(message string) bool {
 	return strings.Contains(message, "oin ") || strings.Contains(message, "memberlist") ||
 		strings.HasPrefix(message, "gossip ")
 }
 
-// isFromLibrary reports whether a line is from memberlist, Serf, or the part of dskit that uses memberlist.
-func (l *line) isFromLibrary() bool { return l.isOfLibrary || l.software == dskit }
+// isFromLibrary reports whether a line is from memberlist, Serf, or the part of a product that uses memberlist.
+func (l *line) isFromLibrary() bool {
+	return l.isOfLibrary || l.software == dskit || l.software == alertmanager
+}
 
 func (l *line) isLibraryError(message string) bool {
 	if l.level != noLevel {

@@ -151,7 +151,9 @@ func (l *line) openRecord(text string) (message string, ok bool) {
 	l.readFields(&f)
 
 	l.node = f.node
-	l.details = f.details
+	if f.message != "" { // otherwise the whole record is the message
+		l.details = f.details
+	}
 	l.addOrigin(f.container)
 	l.addOrigin(f.host)
 	l.addOrigin(f.program)

@@ -54,12 +54,17 @@ func (t *complaintTable) id(c Complaint, quote string) int32 {
 
 // addComplaint stores the complaint of a line, which its stream has just taken.
 func (f *fileReader) addComplaint(s *stream, l *line) {
+	g := s.current()
+	if l.kind == notified && f.names.id(l.name) != g.own { // Alertmanager has no other line for a successful join
+		l.complaint = Complaint{Hint: JoinSucceeded}
+	}
+
 	isIgnored := l.complaint.Hint == nil || l.complaint.Hint == normal
 	if isIgnored || (l.isOfLibrary && s.isCopy(l)) {
 		return
 	}
 
-	g := s.current()
+	g.describe(l) // the stream has skipped the line if it is an event without a time
 	g.file = f.file
 	g.complaints.add(entry{at: s.lastTime, isWAN: s.wasWAN, name: f.complaints.id(l.complaint, l.quote)})
 	g.hasErrors = g.hasErrors || l.complaint.Hint != JoinSucceeded
@@ -78,7 +83,7 @@ func (b *builder) addErrors(l log, isWAN bool) {
 	agent := b.ids[l.agent]
 	end := addYears(l.span().Until, b.years)
 	for e := range l.complaints.all() {
-		at := max(0, addYears(e.at, b.years)) // a time is of no use if its year stays unknown
+		at := max(0, addYears(e.at, b.years))                        // a time is of no use if its year stays unknown
 		isError := b.complaints.firsts[e.name].Hint != JoinSucceeded // a success may be of a second agent of this name
 		isCounted := isError && at != 0 && at <= b.counted[agent]
 		if isCounted || b.isOfWAN(l, e) != isWAN {

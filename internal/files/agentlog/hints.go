@@ -20,8 +20,8 @@ var hints = []*Hint{
 	noAddress, portInUse,
 	otherKey, noEncryption, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
 	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Alone,
-	StrayPing, SameAddress, Unreachable, NoUDP, NoTCP, sendForbidden,
-	overload, foreignHTTP, foreignTraffic, unknownError,
+	StrayPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
+	largeState, overload, foreignHTTP, foreignTraffic, unknownError,
 }
 
 // These hints are about an agent that does not start.
@@ -41,7 +41,9 @@ var (
 		Name: "cannot listen", Class: OfStart,
 		Meaning: "the agent cannot listen on its gossip port",
 		Remedy:  "Check that no other process uses the port, and that the bind address belongs to this host.",
-		phrases: []string{`failed to start tcp listener`, `failed to start tls tcp listener`, `failed to start udp listener`},
+		phrases: []string{
+			`failed to start tcp listener`, `failed to start tls tcp listener`, `failed to start udp listener`,
+		},
 	}
 )
 
@@ -50,8 +52,8 @@ var (
 	otherKey = &Hint{
 		Name: "other key", Class: OfSetup, HasTwoEnds: true,
 		Meaning: "the members have different encryption keys",
-		Remedy: "Give all agents the same key. A keyring that an agent has saved overrides its configuration, so " +
-			"delete that file too.",
+		Remedy: "Give all agents the same key. If the data directory has a file *.keyring, that overrides the " +
+			"configuration, so delete it too.",
 		Settings: keySettings,
 		phrases:  []string{`decrypt packet failed: no installed`, `could decrypt`},
 	}
@@ -92,8 +94,8 @@ var (
 	SameName = &Hint{
 		Name: "same name", Class: OfSetup,
 		Meaning: "two members have the same name, or one has a new address",
-		Remedy: "If the member has returned with a new address, remove its old entry, as force-leave does. If both " +
-			"addresses are in use, rename one of the agents.",
+		Remedy: "If the member has returned with a new address, remove its old entry, or wait until it expires. " +
+			"If both addresses are in use, rename one of the agents.",
 		Settings: map[Product]string{Consul: "node_name", Nomad: "name", Serf: "-node", Dskit: "memberlist.node_name"},
 		phrases: []string{
 			`conflicting address\b.*\b(mine|theirs)`, `name conflict for '`, `node name conflicts with`,
@@ -102,8 +104,9 @@ var (
 	}
 	sameID = &Hint{
 		Name: "same ID", Class: OfSetup,
-		Meaning:  "two members have the same node ID",
-		Remedy:   "One has probably a copy of the other's data directory. Delete the file node-id there.",
+		Meaning: "two members have the same node ID",
+		Remedy: "If one has a copy of the other's data directory, delete the file node-id there. If an agent has " +
+			"returned under a new name, remove its old entry.",
 		Settings: map[Product]string{Consul: "node_id"},
 		phrases:  []string{`conflicting node id`},
 	}
@@ -210,6 +213,15 @@ var (
 		phrases: []string{`was able to connect to .* but (udp|other) probes`, `was able to reach .* via tcp but`},
 	}
 
+	// NoReplies replaces NoUDP for a product that sends its packets over TCP.
+	NoReplies = &Hint{
+		Name: "no replies", Class: OfLink, HasTwoEnds: true,
+		Meaning: "an agent can connect to the others, but their replies to its probes do not arrive",
+		Remedy: "The replies need a new TCP connection to the agent. Check that its gossip port accepts these, and the " +
+			"address that it advertises.",
+		Settings: advertiseSettings,
+	}
+
 	// NoTCP does not count if probes fail too.
 	NoTCP = &Hint{
 		Name: "no TCP", Class: OfLink, HasTwoEnds: true,
@@ -218,16 +230,23 @@ var (
 			"advertises.",
 		phrases: []string{`push/pull with .* failed: dial tcp`, `writeto failed.*dial tcp`},
 	}
-	sendForbidden = &Hint{
-		Name: "UDP forbidden", Class: OfLink,
-		Meaning: "the agent's own host refuses to send its UDP packets",
-		Remedy:  "Allow outgoing UDP to the gossip port in its firewall, and check that its conntrack table is not full.",
-		phrases: []string{`failed to send .*write udp .*operation not permitted`},
+	cannotSend = &Hint{
+		Name: "cannot send", Class: OfLink,
+		Meaning: "the agent's own host does not send its UDP packets",
+		Remedy: "Check that the two addresses are right, and that the bind address has a route to the target. If so, " +
+			"check the host's firewall, and whether its conntrack table or its ARP table is full.",
+		phrases: []string{`failed to send .*write udp.*(not permitted|invalid argument|no route|is unreachable)`},
 	}
 )
 
 // These hints are not about the setup.
 var (
+	largeState = &Hint{
+		Name: "large state", Class: OfAgent,
+		Meaning: "the state of the pool is too large for a push/pull",
+		Remedy:  "Check whether members that have left or failed are still listed, and remove them.",
+		phrases: []string{`state is larger than limit`, `remote node state size is`},
+	}
 	overload = &Hint{
 		Name: "overload", Class: OfAgent,
 		Meaning: "the agent is overloaded",
@@ -254,7 +273,7 @@ var (
 		phrases: []string{
 			`unknown message type.*msgtype`, `invalid msgtype \(`, `failed to read message type.*(eof|reset by peer)`,
 			`failed to receive( and remove the stream label header)?: (eof|read tcp .*reset by peer).* from=`,
-			`msg type \(\d+\) not supported`, `udp packet too short`, `missing message type byte`,
+			`udp packet too short`,
 		},
 	}
 

@@ -18,6 +18,11 @@ func (r *Report) Chart() render.Chart {
 
 	p := r.Pools[0]
 	quiet := Incident{Pool: p.Name, From: p.From, Until: p.Until, Members: p.Members, Logs: p.Logs}
+	if r.Verdict == WrongSetup {
+		full, _ := r.chooseWarnings()
+		quiet.Reason = setupReason(full[0].hint)
+	}
+
 	quiet.picture = picture{start: p.From, length: max(1, p.Until.Sub(p.From).Seconds())}
 	return quiet.chart()
 }

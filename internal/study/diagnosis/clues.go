@@ -60,7 +60,10 @@ func (p *pool) isOwnPing(lines *agentlog.ErrorLines) bool {
 	if err != nil {
 		return false
 	}
-	return sender.IsLoopback() || p.addressOf(lines.Agent) == lines.Sender || p.addressOf(p.named(lines)) == lines.Sender
+
+	isFromWriter := p.addressOf(lines.Agent) == lines.Sender
+	isFromTarget := p.addressOf(p.named(lines)) == lines.Sender
+	return sender.IsLoopback() || isFromWriter || isFromTarget
 }
 
 // only returns the part of a clue whose lines meet a condition.

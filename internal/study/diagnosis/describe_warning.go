@@ -13,6 +13,8 @@ import (
 
 func (w weighing) describe(c clue, status Status) Warning {
 	c = w.withCommonestFirst(c)
+	c.hint = w.asShown(c.hint)
+
 	warning := Warning{
 		Phrase:    c.lines[0].Phrase,
 		Meaning:   c.hint.Meaning,
@@ -23,7 +25,7 @@ func (w weighing) describe(c clue, status Status) Warning {
 		Remedy:    c.hint.Remedy,
 		Members:   []string{},
 		Addresses: []string{},
-		isVague:   c.hint.IsVague,
+		hint:      c.hint,
 	}
 	if setting := c.hint.Settings[w.Product]; setting != "" {
 		warning.Remedy += " The setting is " + setting + "."
@@ -46,6 +48,14 @@ func (w weighing) describe(c clue, status Status) Warning {
 	warning.focus = w.focusOf(c)
 	warning.isOverByJoin = c.onlyAt(w.isOpen).lines == nil
 	return warning
+}
+
+// asShown returns the hint that has the right words for the product of the pool.
+func (p *pool) asShown(hint *agentlog.Hint) *agentlog.Hint {
+	if hint == agentlog.NoUDP && p.hasOnlyTCP {
+		return agentlog.NoReplies
+	}
+	return hint
 }
 
 // withCommonestFirst sorts the lines of a clue by how many lines have the same phrase, and then the same other end. The
@@ -155,6 +165,8 @@ func (w weighing) focusOf(c clue) string {
 		return someNames(names.values) + " have not joined the pool."
 	case lockedOut != nil:
 		return "These lines show no later success. If there was one, the errors of a start are normal."
+	case c.hint.Class == agentlog.OfStart:
+		return "The agent is in the pool, so this may be the old address of a member that was replaced."
 	}
 
 	if !c.hint.HasTwoEnds {

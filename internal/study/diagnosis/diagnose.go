@@ -45,7 +45,8 @@ func Diagnose(logs agentlog.Logs, options Options) *Report {
 	}
 	r.conclude()
 
-	if r.Verdict == WrongSetup { // this verdict needs no time, no level and no name of a writer
+	// An answer that rests on the error lines needs no time, no level and no name of a writer.
+	if r.Verdict == WrongSetup || (r.shown == nil && r.has(Persists)) {
 		r.Notes = text.OrEmpty(logs.UnreadNotes)
 	}
 	return r

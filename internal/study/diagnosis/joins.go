@@ -16,7 +16,7 @@ type contact struct {
 	hasPeers bool          // its log names another member, or another log names it
 	lastJoin time.Duration // when another agent last saw it join, or 0
 
-	// firstName is the first member whose join its log has. If the log does not name its writer, this may be the writer.
+	// firstName is the first member whose join its log has. In an excerpt, that may be the writer itself.
 	firstName id
 }
 

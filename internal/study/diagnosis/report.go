@@ -2,6 +2,8 @@ package diagnosis
 
 import (
 	"time"
+
+	"gossip/internal/files/agentlog"
 )
 
 // A Report is the result for all logs.
@@ -86,7 +88,7 @@ type Warning struct {
 	origin string // the start of a sentence that says who wrote the lines, about whom, and when
 	focus  string // a sentence that says where to look first; may be empty
 
-	isVague      bool // another warning may name the cause of this one
+	hint         *agentlog.Hint
 	isOverByJoin bool // the writers could not start or join at first, but have joined later
 }
 

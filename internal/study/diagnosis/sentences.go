@@ -16,7 +16,7 @@ func (e *evidence) reasonFor(f finding) string {
 	case HasCulprits:
 		return e.culpritsReason(f)
 	case WrongSetup:
-		return "The setup is wrong: " + f.hint.Meaning + "."
+		return setupReason(f.hint)
 	case Partition:
 		return e.splitReason(f.split)
 	case SpreadEvenly:
@@ -25,6 +25,8 @@ func (e *evidence) reasonFor(f finding) string {
 	}
 	return "Cannot tell which member is at fault. " + e.doubtReason(f) + e.addressSentences(f.leads)
 }
+
+func setupReason(hint *agentlog.Hint) string { return "The setup is wrong: " + hint.Meaning + "." }
 
 // addressSentences says which addresses the first leads advertise. Each sentence follows a space.
 func (e *evidence) addressSentences(leads []trouble) (sentences string) {

@@ -42,7 +42,7 @@ func (e *evidence) withSetup(f finding) finding {
 
 func (e *evidence) blameSetup(hint *agentlog.Hint) finding {
 	e.causes[hint] = true
-	return finding{verdict: WrongSetup, hint: hint}
+	return finding{verdict: WrongSetup, hint: e.asShown(hint)}
 }
 
 // isCausedBy reports whether a clue has many lines during the incident, and their members account for the incident.

@@ -194,6 +194,9 @@ func TestHealthyMustBeEarned(t *testing.T) {
 func TestAFewPastedLines(t *testing.T) {
 	t.Parallel()
 	const refused = "* Failed to join 192.0.2.4: dial tcp 192.0.2.4:7946: connect: connection refused\n"
+	alertmanager := func(second int, rest string) string {
+		return fmt.Sprintf("level=debug ts=2026-03-05T10:00:0%dZ component=cluster %s\n", second, rest)
+	}
 	for _, c := range []struct {
 		lines   string
 		verdict Verdict
@@ -202,6 +205,12 @@ func TestAFewPastedLines(t *testing.T) {
 		{refused, WrongSetup, "about 192.0.2.4:7946"},
 		{refused + "joined memberlist cluster\n", CannotTell, "The join succeeded later"},
 		{"Was able to connect to yew but other probes failed\n", WrongSetup, "not over UDP"},
+		{`caller=memberlist_logger.go:74 level=warn msg="Was able to connect to yew but other probes failed"` + "\n",
+			WrongSetup, "The replies need a new TCP connection"},
+		{alertmanager(1, "received=NotifyJoin node=01B addr=192.0.2.2:9094") +
+			alertmanager(9, `msg=reconnect result=failure err="`+strings.TrimSpace(refused)+`"`),
+			CannotTell, "The agent is in the pool"},
+		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
 		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
 		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", WrongSetup, "arrive at another"},
 		{"[ERR] memberlist: Failed to frob \x1b]0;x\a\n", CannotTell, `Failed to frob \x1b]0;x\x07`},

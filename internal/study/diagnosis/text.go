@@ -77,9 +77,10 @@ func (r *Report) writeQuiet(page text.Page) {
 	case r.Verdict == Healthy:
 		writeParagraph(page, "Nothing is wrong in these logs: "+facts)
 	case r.has(Persists):
-		writeParagraph(page, "Cannot tell that the pool is healthy, because the logs do not show an end of these errors.")
+		writeParagraph(page, "Cannot tell that the pool is healthy, because these errors may still go on.")
 	default:
-		writeParagraph(page, "Cannot tell: too few members have a log at the level INFO. In these logs, "+facts)
+		writeParagraph(page, "Cannot tell: too few members have a log that would show a failed probe. In these logs, "+
+			facts+" The trouble may also lie outside gossip, where this command does not look.")
 		writeFetch(page, r.Pools[0].Fetch)
 	}
 }
@@ -100,7 +101,12 @@ func heading(logs, members int, pool string, from, until time.Time) string {
 	if from.Format(time.DateOnly) == until.Format(time.DateOnly) {
 		end = until.Format(time.TimeOnly)
 	}
-	period := fmt.Sprintf("%s to %s %s", from.Format(time.DateTime), end, zoneOf(from))
+
+	period := from.Format(time.DateTime)
+	if period != until.Format(time.DateTime) {
+		period += " to " + end
+	}
+	period += " " + zoneOf(from)
 	return sizes + ", " + strings.ReplaceAll(period, " ", text.NoBreak)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
+	"gossip/internal/files/agentlog"
 )
 
 // This file prints what the error lines mean.
@@ -31,7 +32,7 @@ func (r *Report) chooseWarnings() (full, noted []Warning) {
 
 	isKnown := make(map[string]bool)
 	for _, w := range all {
-		isExplained := w.isVague && slices.ContainsFunc(all, w.followsFrom)
+		isExplained := w.hint.IsVague && slices.ContainsFunc(all, w.followsFrom)
 		wouldDistract := w.isOverByJoin && r.Verdict == WrongSetup
 		if isKnown[w.Cause] || isExplained || wouldDistract {
 			continue
@@ -50,7 +51,7 @@ func (r *Report) chooseWarnings() (full, noted []Warning) {
 // followsFrom reports whether another warning names the cause of a vague one.
 func (w Warning) followsFrom(other Warning) bool {
 	isMoreDefinite := byStatus(other, w) < 0 && other.Status == ShowsWrongSetup
-	isMoreExact := other.Status == w.Status && !other.isVague
+	isMoreExact := other.Status == w.Status && !other.hint.IsVague && w.hint.Class != agentlog.OfAgent
 	return isMoreDefinite || isMoreExact
 }
 
@@ -64,7 +65,7 @@ func (r *Report) isPartOfAnswer(w Warning) bool {
 	case Harmless:
 		return r.shown == nil && r.Verdict != WrongSetup
 	case DuringIncident:
-		return r.Verdict == CannotTell && !w.isVague
+		return r.Verdict == CannotTell && !w.hint.IsVague
 	}
 	return r.Verdict == CannotTell && r.shown == nil && !r.has(Persists)
 }
@@ -94,7 +95,7 @@ func (w Warning) note() note.Note {
 	switch {
 	case w.isOverByJoin:
 		return note.Newf("the logs have %s with %q, but the join succeeded later, which is normal", lines, w.Phrase)
-	case w.isVague:
+	case w.hint.IsVague:
 		return note.Newf("the logs have %s such as %q", lines, w.Line)
 	}
 

@@ -44,7 +44,7 @@ type weighing struct {
 // weigh returns what a clue proves, and the part of it that does. That part is empty if the clue needs no mention.
 func (w weighing) weigh(c clue) (clue, Status) {
 	// In an incident, the members break a few connections too, which look like those of another program.
-	const few = 3
+	const few = 10
 	mayBeOfMembers := c.count() < few && len(w.incidents) > 0
 
 	switch {
@@ -121,8 +121,13 @@ func (w weighing) weighAgainstOutages(c clue) (clue, Status) {
 // mayExplain reports whether so many lines of a hint add anything to an incident. The errors that every outage has
 // would only distract, unless they are frequent and the cause is unknown.
 func mayExplain(hint *agentlog.Hint, lines int, i *Incident) bool {
-	isUsual := hint.IsVague || hint.Class == agentlog.OfStart || hint == agentlog.NoUDP || hint == agentlog.NoTCP
-	return !isUsual || (i.Verdict == CannotTell && 2*lines >= i.Accusations)
+	switch {
+	case hint == agentlog.NoUDP:
+		return i.Verdict == CannotTell && i.FailedProbes == 0
+	case hint == agentlog.NoTCP, hint.IsVague, hint.Class == agentlog.OfStart:
+		return i.Verdict == CannotTell && 2*lines >= i.Accusations
+	}
+	return true
 }
 
 // incidentAt returns an incident that can explain one of so many lines of a hint, or nil.
