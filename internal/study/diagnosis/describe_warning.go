@@ -16,16 +16,14 @@ func (w weighing) describe(c clue, status Status) Warning {
 	c.hint = w.asShown(c.hint)
 
 	warning := Warning{
-		Phrase:    c.lines[0].Phrase,
-		Meaning:   c.hint.Meaning,
-		Lines:     c.count(),
-		Cause:     c.hint.Name,
-		Status:    status,
-		Line:      c.lines[0].Quote,
-		Remedy:    c.hint.Remedy,
-		Members:   []string{},
-		Addresses: []string{},
-		hint:      c.hint,
+		Phrase:  c.lines[0].Phrase,
+		Meaning: c.hint.Meaning,
+		Lines:   c.count(),
+		Cause:   c.hint.Name,
+		Status:  status,
+		Line:    c.lines[0].Quote,
+		Remedy:  c.hint.Remedy,
+		hint:    c.hint,
 	}
 	if setting := c.hint.Settings[w.Product]; setting != "" {
 		warning.Remedy += " The setting is " + setting + "."
@@ -158,6 +156,7 @@ func (w weighing) focusOf(c clue) string {
 		}
 	}
 
+	_, hasJoined := w.joined[writerOf(c.lines[0])]
 	switch {
 	case len(names.values) == 1:
 		return someNames(names.values) + " has not joined the pool."
@@ -165,7 +164,7 @@ func (w weighing) focusOf(c clue) string {
 		return someNames(names.values) + " have not joined the pool."
 	case lockedOut != nil:
 		return "These lines show no later success. If there was one, the errors of a start are normal."
-	case c.hint.Class == agentlog.OfStart:
+	case c.hint.Class == agentlog.OfStart && hasJoined:
 		return "The agent is in the pool, so this may be the old address of a member that was replaced."
 	}
 
