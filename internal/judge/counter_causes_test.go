@@ -35,7 +35,7 @@ func TestCausesOfWrongCounters(t *testing.T) {
 	for name, tt := range map[string]struct {
 		program  counterProgram
 		nodes    int
-		clients  int // for each node; 0 for one
+		clients  int // the number of clients of each node; 0 means one
 		latency  link.Latency
 		fault    string
 		workload string // "" for both counters
@@ -85,7 +85,10 @@ func TestCausesOfWrongCounters(t *testing.T) {
 			for seed := range uint64(6) {
 				tr := trial{behaviors: with(tt.program.behavior()), nodes: tt.nodes, change: func(c *Config) {
 					c.Workload = cmp.Or(tt.workload, []string{"g-counter", "pn-counter"}[seed%2])
-					c.Spec.Seed, c.Rate, c.Duration, c.Recovery = seed, 50, 2*time.Second, 4*time.Second
+					c.Spec.Seed = seed
+					c.Rate = 50
+					c.Duration = 2 * time.Second
+					c.Recovery = 4 * time.Second
 					c.Concurrency = Concurrency{Count: max(tt.clients, 1), IsPerNode: true}
 					c.Network.Latency = cmp.Or(tt.latency, link.Constant(20*ms))
 				}}

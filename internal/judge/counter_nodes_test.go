@@ -11,8 +11,8 @@ import (
 type counterNode struct {
 	*testNode
 	lastID  int
-	waiting map[int]func(*testMessage) // by msg_id
-	totals  map[string]int64           // by the name of the node
+	waiting map[int]func(*testMessage) // the callback for each msg_id
+	totals  map[string]int64           // the total of each node, by its name
 }
 
 // counterProgram has the handlers of a counter. Without a handler for reads, the node returns the sum of its totals.
@@ -85,7 +85,7 @@ func (n *counterNode) toOthers(f func(peer string)) {
 // stored describes a counter in the key "sum" of a service. It is correct if only the service is set.
 type stored struct {
 	service                 string
-	writes                  bool          // it uses write instead of cas
+	writes                  bool          // the node uses write instead of cas
 	readTimeout, casTimeout time.Duration // a read then counts as 0, and a cas as failed
 	maxTries                int
 }

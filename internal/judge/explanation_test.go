@@ -296,7 +296,10 @@ func TestOtherPeersAreNotBlamedByChance(t *testing.T) {
 	t.Parallel()
 	node := judgetest.Batcher{AckClearsLast: true, Retry: time.Second, Forgets: true}
 	r := (&trial{nodes: 4, kind: "star", change: func(c *Config) {
-		c.Start, c.Rate, c.Recovery, c.Network.Loss = judgetest.Starter(node.Main), 100, 10*time.Second, 0.3
+		c.Start = judgetest.Starter(node.Main)
+		c.Rate = 100
+		c.Recovery = 10 * time.Second
+		c.Network.Loss = 0.3
 	}}).result(t)
 
 	require.NotEmpty(t, r.LostValues)

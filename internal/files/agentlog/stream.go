@@ -16,7 +16,7 @@ type stream struct {
 	lastJoin   time.Duration
 	lastStart  time.Duration // the time of the last sign of a start
 	lastTime   time.Duration // the time of the last line that had one, or 0
-	wasWAN     bool          // that line was of the WAN pool
+	wasWAN     bool          // the last line with a time was of the WAN pool
 	burst      burst
 	hasLevels  bool // an event has had a level
 	lacksTimes bool // an event has had no time

@@ -92,7 +92,8 @@ func (d *deltas) findSecondUse(uses []use) (first, second int, ok bool) {
 			return 0, 0, false
 		}
 		if left == 0 && u.amount != 0 && !ok {
-			first, second, ok = previous[u.amount], i, true
+			first, second = previous[u.amount], i
+			ok = true
 		}
 		unused[u.amount]--
 		previous[u.amount] = i

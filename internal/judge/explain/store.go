@@ -39,7 +39,7 @@ type store struct {
 	keys   []keyHistory // the keys that hold the counter
 
 	hasAmounts bool  // the counter is the sum of the amounts of the keys; see amountOf
-	total      int64 // that sum at the end of the run
+	total      int64 // the sum of the amounts at the end of the run
 }
 
 // keyHistory has all calls for one key, ascending by At.

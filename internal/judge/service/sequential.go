@@ -16,7 +16,7 @@ type sequential struct {
 	newest  int              // the number of the newest version
 	changes []change         // the changes that created the latest versions, oldest first
 
-	seen map[string]int // for each caller, the last version that answered it
+	seen map[string]int // the last version that answered each caller
 
 	space *quota
 	rng   *rand.Rand

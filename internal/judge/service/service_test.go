@@ -204,7 +204,9 @@ func TestQuotaCountsWhatIsKept(t *testing.T) {
 			c.cas(key, 50, v)
 		}
 	}
-	lin, seq, lww := s.stores[linKV].(*table), s.stores[SeqKV].(*sequential), s.stores[lwwKV].(*replicated)
+	lin := s.stores[linKV].(*table)
+	seq := s.stores[SeqKV].(*sequential)
+	lww := s.stores[lwwKV].(*replicated)
 	kept := 0
 	for key := range lin.values {
 		kept += entrySize(key, lin.values[key]) + entrySize(key, seq.values[key]) + lww.sizeOf(key)

@@ -55,7 +55,7 @@ type history struct {
 	refutations map[id][]time.Duration // when each agent refuted a suspicion
 	revivals    map[id][]time.Duration // when each agent refuted its death
 	starts      map[id][]time.Duration
-	probes      map[id][]time.Duration // when each agent had a failed probe that is no accusation; see complete
+	probes      map[id][]time.Duration // the times of each agent's failed probes that complete has excused
 
 	open        map[id]map[id]int // the index of each listing that has not ended, by member and agent
 	records     int

@@ -11,10 +11,10 @@ import (
 
 // A contact is what the events say about the joins of a member.
 type contact struct {
-	started  time.Duration // the time of its latest start, or 0
+	started  time.Duration // the time of the member's latest start, or 0
 	joined   time.Duration // the time of its first line about another member after that start, or 0
-	hasPeers bool          // its log names another member, or another log names it
-	lastJoin time.Duration // when another agent last saw it join, or 0
+	hasPeers bool          // the member's log names another member, or another log names this one
+	lastJoin time.Duration // the last time at which another agent saw the member join, or 0
 
 	// firstName is the first member whose join its log has. In an excerpt, that may be the writer itself.
 	firstName id

@@ -138,7 +138,8 @@ func agentLogs(haveJoined bool, ofOak string) (lines string) {
 	for i, agent := range names {
 		lines += agent + " | ==> Starting Consul agent...\n"
 		for k := range names {
-			if other := (i + k) % len(names); k == 0 || haveJoined {
+			other := (i + k) % len(names)
+			if k == 0 || haveJoined {
 				lines += agentLine(agent, 1, "INFO", fmt.Sprintf("serf: EventMemberJoin: %s 192.0.2.%d", names[other], other+1))
 			}
 		}
