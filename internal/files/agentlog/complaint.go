@@ -56,10 +56,11 @@ var (
 		{"push/pull with ", " failed"}, {"unexpected node '", "' from="}, {"unexpected node ", " from="},
 		{"conflicting address for ", ". mine"}, {"name conflict for '", "' both"}, {"member '", "' "},
 		{"able to connect to ", " over tcp"}, {"able to connect to ", " but other"}, {"able to reach ", " via tcp"},
+		{"unexpected node '", "'"}, {"unexpected node ", ""}, {"conflicting address for ", ""}, // in shorter lines
 	}
 	targetSlots = []slot{
 		{"theirs: ", ""}, {"another node at ", ""}, {"addrs=", ""}, {"failed to resolve ", ": "}, {"dial tcp ", ""},
-		{"failed to join ", ": "}, {"failed to send gossip to ", ": "}, {"addr=", ""},
+		{"join failed: lookup ", ""}, {"failed to join ", ": "}, {"failed to send gossip to ", ": "}, {"addr=", ""},
 	}
 	senderSlots = []slot{{"from=", ""}, {"remote=", ""}}
 )
@@ -190,7 +191,7 @@ func find(slots []slot, quote, lower string) string {
 
 		if s.after == "" {
 			word, _, _ := strings.Cut(quote[start:], " ")
-			return strings.TrimRight(word, `.:,"`)
+			return strings.TrimLeft(strings.TrimRight(word, `.:,"`), `"`)
 		}
 		if length := strings.Index(lower[start:], s.after); length >= 0 {
 			return quote[start : start+length]

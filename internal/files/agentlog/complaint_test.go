@@ -74,12 +74,17 @@ func TestHintsInTheLinesOfPrograms(t *testing.T) {
 			`"remote":"192.0.2.1:4"}`, "foreign HTTP: 192.0.2.1"},
 		{`level=warn component="memberlist TCPTransport" msg="failed to read message type" err="tls: bad certificate" ` +
 			`remote=192.0.2.1:4`, "other TLS: 192.0.2.1"},
+		{"[WARN] memberlist: Got ping for unexpected node 'a'", "stray ping: a"},
+		{"Conflicting address for a", "same name: a"},
+		{"[WARN] agent: Join failed: lookup a.test: no such host, retrying in 30s", "join not resolved: a.test"},
+		{"Error joining the cluster: dial tcp 192.0.2.4:8301: connection refused", "join refused: 192.0.2.4:8301"},
 		{"Error: could not create memberlist: Failed to get final advertise address: none", "no address: "},
 		{"[INFO]  agent: Join cluster completed. Synced with initial agents: cluster=LAN", "joined"},
 
 		{`level=info caller=metrics.go:1 msg="executing query" query="{app=\"a\"} |= \"could decrypt\""`, "none"},
 		{`level=error msg="failed to resolve reference \"a\": dial tcp: lookup a: no such host"`, "none"},
 		{`level=error caller=flush.go:1 msg="failed to flush" err="dial tcp 192.0.2.4:9000: i/o timeout"`, "none"},
+		{"[ERR] Error joining the room: dial tcp 192.0.2.4:443: i/o timeout", "none"},
 		{"[DEBUG] memberlist: Failed UDP ping: a (timeout reached)", "none"},
 	} {
 		assert.Equal(t, c.want, meaningOf(c.text), c.text)

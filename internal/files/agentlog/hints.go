@@ -98,7 +98,7 @@ var (
 			"If both addresses are in use, rename one of the agents.",
 		Settings: map[Product]string{Consul: "node_name", Nomad: "name", Serf: "-node", Dskit: "memberlist.node_name"},
 		phrases: []string{
-			`conflicting address\b.*\b(mine|theirs)`, `name conflict for '`, `node name conflicts with`,
+			`conflicting address\sfor `, `name conflict for '`, `node name conflicts with`,
 			`minority in name conflict`,
 		},
 	}
@@ -120,14 +120,20 @@ var (
 		Remedy: "Check the spelling of the name, and look it up on the agent's host. In Kubernetes, the headless " +
 			"service must select the pods, and have publishNotReadyAddresses.",
 		Settings: joinSettings,
-		phrases:  []string{`failed to resolve \S*: (lookup|address) `, `failed to resolve members`},
+		phrases: []string{
+			`failed to resolve \S*: (lookup |address |no such host)`, `failed to resolve \S+:\d+: `,
+			`failed to resolve members`, `join failed: lookup `,
+		},
 	}
 	joinRefused = &Hint{
 		Name: "join refused", Class: OfStart,
 		Meaning:  "the connection to a join address is refused",
 		Remedy:   "Check that an agent listens on this address and port, and that no firewall rejects TCP.",
 		Settings: joinSettings,
-		phrases:  []string{`failed to join \S+: .*(connection|actively) refused`, `join failed: dial tcp .*refused`},
+		phrases: []string{
+			`failed to join \S+: .*(connection|actively) refused`, `join failed: dial tcp .*refused`,
+			`error joining( the cluster)?: dial tcp .*refused`,
+		},
 	}
 	joinUnreachable = &Hint{
 		Name: "join unreachable", Class: OfStart,
@@ -135,7 +141,7 @@ var (
 		Remedy: "Open the gossip port for TCP and UDP in the firewall. Check that the join address is right, and that " +
 			"the agent has a route to it.",
 		Settings: joinSettings,
-		phrases:  []string{`failed to join \S+: dial tcp`, `join failed: dial tcp`},
+		phrases:  []string{`failed to join \S+: dial tcp`, `join failed: dial tcp`, `error joining( the cluster)?: dial tcp`},
 	}
 	joinRejected = &Hint{
 		Name: "join rejected", Class: OfStart, IsVague: true,
@@ -210,7 +216,7 @@ var (
 		Meaning: "probes are answered over TCP, but not over UDP",
 		Remedy: "Open the gossip port for UDP, in both directions. A container must publish it for UDP too. If it is " +
 			"open, check the advertised addresses, and whether NAT or a full buffer drops UDP packets.",
-		phrases: []string{`was able to connect to .* but (udp|other) probes`, `was able to reach .* via tcp but`},
+		phrases: []string{`was able to connect to .* (over tcp|but other)`, `was able to reach .* via tcp but`},
 	}
 
 	// NoReplies replaces NoUDP for a product that sends its packets over TCP.
