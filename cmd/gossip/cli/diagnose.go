@@ -60,7 +60,7 @@ func newDiagnoseCommand(c *cli) *cobra.Command {
 	var opts diagnoseOptions
 	cmd := &cobra.Command{
 		Use:   "diagnose FILE_OR_DIRECTORY...",
-		Short: "Find the cause of trouble in logs of Consul, Loki and others",
+		Short: "Find the cause in the logs of Consul, Loki and others",
 		Long:  diagnoseHelp + exitStatus(),
 		Example: `  gossip diagnose logs/
   gossip diagnose --plot incident.svg consul-*.log.gz
