@@ -30,7 +30,8 @@ func (r *reader) keepLogs() []*segment {
 		file := s.source.file
 		hasInfo, hasLog := false, false
 		for _, g := range s.segments {
-			isUntimed := s.lacksTimes && g.precision == noTime
+			isPasted := g.hasErrors && g.isNameGuessed
+			isUntimed := g.precision == noTime && (s.lacksTimes || isPasted)
 			if !g.isLog() || isUntimed {
 				if g.hasErrors {
 					g.keepOnlyErrors()

@@ -203,6 +203,8 @@ func TestAFewPastedLines(t *testing.T) {
 		verdict Verdict
 		words   string
 	}{
+		{"[ERR] memberlist: Push/Pull with yew failed: dial tcp 192.0.2.4:7946: i/o timeout\n", WrongSetup,
+			"Error lines (memberlist) Wrong setup"},
 		{refused, WrongSetup, "about 192.0.2.4:7946"},
 		{refused + "joined memberlist cluster\n", CannotTell, "The join succeeded later"},
 		{"Was able to connect to yew but other probes failed\n", WrongSetup, "not over UDP"},
