@@ -55,7 +55,9 @@ func (t *complaintTable) id(c Complaint, quote string) int32 {
 // addComplaint stores the complaint of a line, which its stream has just taken.
 func (f *fileReader) addComplaint(s *stream, l *line) {
 	g := s.current()
-	if l.kind == notified && f.names.id(l.name) != g.own { // Alertmanager has no other line for a successful join
+
+	// Alertmanager has no other line for a successful join. Its own name is known only from lines with a time.
+	if l.kind == notified && l.precision != noTime && f.names.id(l.name) != g.own {
 		l.complaint = Complaint{Hint: JoinSucceeded}
 	}
 

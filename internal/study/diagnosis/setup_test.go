@@ -213,6 +213,13 @@ func TestAFewPastedLines(t *testing.T) {
 		{alertmanager(1, "received=NotifyJoin node=01B addr=192.0.2.2:9094") +
 			alertmanager(9, `msg=reconnect result=failure err="`+strings.TrimSpace(refused)+`"`),
 			CannotTell, "The agent is in the pool"},
+		{"level=debug component=cluster received=NotifyJoin node=01A addr=192.0.2.1:9094\n" + refused,
+			WrongSetup, "about 192.0.2.4:7946"},
+		{agentLine("oak", 1, "INFO", "serf: EventMemberJoin: oak 192.0.2.1") +
+			agentLine("oak", 1, "INFO", "agent: Started DNS server") +
+			agentLine("oak", 2, "INFO", "serf: EventMemberJoin: elm 192.0.2.2") +
+			agentLine("oak", 3, "WARN", "memberlist: Failed to resolve x.test: lookup x.test: no such host"),
+			CannotTell, "The join succeeded later"},
 		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
 		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
 		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", WrongSetup, "arrive at another"},

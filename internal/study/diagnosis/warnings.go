@@ -77,7 +77,16 @@ func (w weighing) weigh(c clue) (clue, Status) {
 // isOpen reports whether a line still counts. An error of a start does not if its writer has joined afterwards.
 func (w weighing) isOpen(lines *agentlog.ErrorLines, at time.Duration) bool {
 	joined, hasJoined := w.joined[writerOf(lines)]
-	return !lines.IsOfStart || !hasJoined || at > joined
+	if !lines.IsOfStart || !hasJoined {
+		return true
+	}
+
+	// An agent tries all of its join addresses, so it may log the failure of one just after the success of another.
+	hasStarted := lines.Agent != agentlog.Nobody && w.contacts[lines.Agent].started != 0
+	if hasStarted {
+		joined += startupTime
+	}
+	return at > joined
 }
 
 // isLockedOut reports whether the writer of some errors has failed to start or to join, and has not succeeded since.
