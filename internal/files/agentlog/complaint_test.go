@@ -34,8 +34,8 @@ func TestHintsOfLines(t *testing.T) {
 		{"Conflicting address for a.b. Mine: 192.0.2.1:1 Theirs: 192.0.2.2:1 Old state: 0", "same name: a.b 192.0.2.2:1"},
 		{"Failed push/pull merge: Member 'a' has conflicting node ID 'x' with this agent's ID from=192.0.2.1:4",
 			"same ID: a 192.0.2.1"},
-		{"Got ping for unexpected node 'lab's' from=192.0.2.1:4", "stray ping: lab's 192.0.2.1"},
-		{"Got ping for unexpected node a from=192.0.2.1:4", "stray ping: a 192.0.2.1"},
+		{"Got ping for unexpected node 'lab's' from=192.0.2.1:4", "unexpected ping: lab's 192.0.2.1"},
+		{"Got ping for unexpected node a from=192.0.2.1:4", "unexpected ping: a 192.0.2.1"},
 		{"Failed to resolve ring: lookup ring on 192.0.2.53:53: no such host", "join not resolved: ring"},
 		{"Failed to join 192.0.2.4: " + dial + "getsockopt: connection refused", "join refused: 192.0.2.4:8301"},
 		{"failed to join 192.0.2.4:8301: " + dial + "connect: no route to host", "join unreachable: 192.0.2.4:8301"},
@@ -66,7 +66,7 @@ func TestHintsOfLines(t *testing.T) {
 
 func TestHintsInTheLinesOfPrograms(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"Got ping for unexpected node 'a' from=192.0.2.1:4", "stray ping: a 192.0.2.1"},
+		{"Got ping for unexpected node 'a' from=192.0.2.1:4", "unexpected ping: a 192.0.2.1"},
 		{"  | \t* Failed to join 192.0.2.4: No installed keys could decrypt the message", "other key: 192.0.2.4"},
 		{`level=warn msg="failed to join cluster" err="2 errors occurred:\n\t* Failed to resolve a:1: lookup a: no such ` +
 			`host\n\t* Failed to resolve b:1: lookup b: no such host\n\n"`, "join not resolved: a:1"},
@@ -74,7 +74,7 @@ func TestHintsInTheLinesOfPrograms(t *testing.T) {
 			`"remote":"192.0.2.1:4"}`, "foreign HTTP: 192.0.2.1"},
 		{`level=warn component="memberlist TCPTransport" msg="failed to read message type" err="tls: bad certificate" ` +
 			`remote=192.0.2.1:4`, "other TLS: 192.0.2.1"},
-		{"[WARN] memberlist: Got ping for unexpected node 'a'", "stray ping: a"},
+		{"[WARN] memberlist: Got ping for unexpected node 'a'", "unexpected ping: a"},
 		{"Conflicting address for a", "same name: a"},
 		{"[WARN] agent: Join failed: lookup a.test: no such host, retrying in 30s", "join not resolved: a.test"},
 		{"Error joining the cluster: dial tcp 192.0.2.4:8301: connection refused", "join refused: 192.0.2.4:8301"},

@@ -19,8 +19,8 @@ var hints = []*Hint{
 	JoinSucceeded, normal,
 	noAddress, portInUse,
 	otherKey, noEncryption, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
-	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Alone,
-	StrayPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
+	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Isolated,
+	UnexpectedPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
 	largeState, overload, foreignHTTP, foreignTraffic, unknownError,
 }
 
@@ -172,9 +172,9 @@ var (
 		},
 	}
 
-	// Alone has no lines. It is for an agent whose log has no other member.
-	Alone = &Hint{
-		Name: "alone", Class: OfSetup, IsVague: true,
+	// Isolated has no lines. It is for an agent whose log has no other member.
+	Isolated = &Hint{
+		Name: "isolated", Class: OfSetup, IsVague: true,
 		Meaning: "an agent has never seen another member",
 		Remedy: "Check that it has a join address other than its own, and that the gossip port is open for TCP. At the " +
 			"level DEBUG, it logs each join address that fails.",
@@ -184,9 +184,9 @@ var (
 
 // These hints are about members that have joined, but cannot be reached.
 var (
-	// StrayPing becomes SameAddress if the writer has sent the ping itself.
-	StrayPing = &Hint{
-		Name: "stray ping", Class: OfLink,
+	// UnexpectedPing becomes SameAddress if the writer has sent the ping itself.
+	UnexpectedPing = &Hint{
+		Name: "unexpected ping", Class: OfLink,
 		Meaning: "the pings for one member arrive at another",
 		Remedy: "If the named member has ended, a new one has its address, and the lines stop once it is declared " +
 			"failed. If it runs, it advertises an address that is not its own, so correct that.",

@@ -31,14 +31,14 @@ func (p *pool) cluesOf(all []*agentlog.ErrorLines) (clues []clue) {
 	}
 
 	for i, c := range clues {
-		if c.hint == agentlog.StrayPing && p.areOwnPings(c) {
+		if c.hint == agentlog.UnexpectedPing && p.areOwnPings(c) {
 			clues[i].hint = agentlog.SameAddress
 		}
 	}
 	return clues
 }
 
-// areOwnPings reports whether the writers of a clue have sent its stray pings themselves. A new member at the address
+// areOwnPings reports whether the writers of a clue have sent its unexpected pings themselves. A new member at the address
 // of an old one does so too, but it gets most such pings from the others.
 func (p *pool) areOwnPings(c clue) bool {
 	if 2*c.only(p.isOwnPing).count() > c.count() {

@@ -148,9 +148,9 @@ func (w weighing) originOf(c clue, writers, subjects []string) string {
 
 // focusOf returns a sentence that says where to look first, or "".
 func (w weighing) focusOf(c clue) string {
-	lockedOut := c.only(w.isLockedOut).lines
+	failedJoins := c.only(w.hasFailedToJoin).lines
 	var names distinct
-	for _, lines := range lockedOut {
+	for _, lines := range failedJoins {
 		if w.wouldShowJoin(lines.Agent) {
 			names.add(w.writerName(lines))
 		}
@@ -162,7 +162,7 @@ func (w weighing) focusOf(c clue) string {
 		return someNames(names.values) + " has not joined the pool."
 	case len(names.values) > 1:
 		return someNames(names.values) + " have not joined the pool."
-	case lockedOut != nil:
+	case failedJoins != nil:
 		return "These lines show no later success. If there was one, the errors of a start are normal."
 	case c.hint.Class == agentlog.OfStart && hasJoined:
 		return "The agent is in the pool, so this may be the old address of a member that was replaced."

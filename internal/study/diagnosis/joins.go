@@ -104,15 +104,15 @@ func (p *pool) usesSerf() bool {
 	return p.Product == agentlog.Consul || p.Product == agentlog.Nomad || p.Product == agentlog.Serf
 }
 
-// loners returns a line for each agent that has started, and has never met another of several members.
-func (p *pool) loners() (all []*agentlog.ErrorLines) {
+// isolatedAgents returns a line for each agent that has started, and has never met another of several members.
+func (p *pool) isolatedAgents() (all []*agentlog.ErrorLines) {
 	if !p.usesSerf() || p.Name == agentlog.WAN || len(p.Members) < 2 {
 		return nil
 	}
 
 	for member, c := range p.contacts {
 		if c.started != 0 && !c.hasPeers && p.Members[member].Address != "" {
-			all = append(all, p.joinLine(id(member), agentlog.Alone))
+			all = append(all, p.joinLine(id(member), agentlog.Isolated))
 		}
 	}
 	return all

@@ -12,7 +12,7 @@ import (
 
 // warnings returns a warning for each hint that the pool has, the most important first.
 func (p *pool) warnings(incidents []*Incident) []Warning {
-	others := p.loners()
+	others := p.isolatedAgents()
 	for _, member := range slices.Sorted(maps.Keys(p.unreachables)) {
 		others = append(others, p.joinLine(member, agentlog.Unreachable))
 	}
@@ -62,7 +62,7 @@ func (w weighing) weigh(c clue) (clue, Status) {
 
 	open := c.onlyAt(w.isOpen)
 	switch {
-	case slices.ContainsFunc(open.lines, w.isLockedOut):
+	case slices.ContainsFunc(open.lines, w.hasFailedToJoin):
 		return open, ShowsWrongSetup
 	case open.lines == nil && len(w.incidents) > 0:
 		return clue{}, Transient
@@ -89,8 +89,8 @@ func (w weighing) isOpen(lines *agentlog.ErrorLines, at time.Duration) bool {
 	return at > joined
 }
 
-// isLockedOut reports whether the writer of some errors has failed to start or to join, and has not succeeded since.
-func (w weighing) isLockedOut(lines *agentlog.ErrorLines) bool {
+// hasFailedToJoin reports whether the writer of some errors has failed to start or to join, and has not succeeded since.
+func (w weighing) hasFailedToJoin(lines *agentlog.ErrorLines) bool {
 	_, hasJoined := w.joined[writerOf(lines)]
 	if !lines.IsOfStart || hasJoined {
 		return false
