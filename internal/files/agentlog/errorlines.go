@@ -85,8 +85,10 @@ func (b *builder) addErrors(l log, isWAN bool) {
 	agent := b.ids[l.agent]
 	end := addYears(l.span().Until, b.years)
 	for e := range l.complaints.all() {
-		at := max(0, addYears(e.at, b.years))                        // a time is of no use if its year stays unknown
-		isError := b.complaints.firsts[e.name].Hint != JoinSucceeded // a success may be of a second agent of this name
+		at := max(0, addYears(e.at, b.years)) // a time is of no use if its year stays unknown
+
+		// The log of a second agent of the same name overlaps too, and its successful join must not get lost.
+		isError := b.complaints.firsts[e.name].Hint != JoinSucceeded
 		isCounted := isError && at != 0 && at <= b.counted[agent]
 		if isCounted || b.isOfWAN(l, e) != isWAN {
 			continue

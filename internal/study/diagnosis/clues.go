@@ -38,8 +38,8 @@ func (p *pool) cluesOf(all []*agentlog.ErrorLines) (clues []clue) {
 	return clues
 }
 
-// areOwnPings reports whether the writers of a clue have sent its unexpected pings themselves. A new member at the address
-// of an old one does so too, but it gets most such pings from the others.
+// areOwnPings reports whether the writers of a clue have sent its unexpected pings themselves. A new member at the
+// address of an old one does so too, but it gets most such pings from the others.
 func (p *pool) areOwnPings(c clue) bool {
 	if 2*c.only(p.isOwnPing).count() > c.count() {
 		return true

@@ -44,7 +44,7 @@ func (w weighing) describe(c clue, status Status) Warning {
 
 	warning.origin = w.originOf(c, writers.values, subjects.values)
 	warning.focus = w.focusOf(c)
-	warning.isOverByJoin = c.onlyAt(w.isOpen).lines == nil
+	warning.isOverByJoin = status == Transient && c.onlyAt(w.isOpen).lines == nil
 	return warning
 }
 

@@ -220,6 +220,8 @@ func TestAFewPastedLines(t *testing.T) {
 			agentLine("oak", 2, "INFO", "serf: EventMemberJoin: elm 192.0.2.2") +
 			agentLine("oak", 3, "WARN", "memberlist: Failed to resolve x.test: lookup x.test: no such host"),
 			CannotTell, "The join succeeded later"},
+		{agentLine("oak", 1, "WARN", "serf: Failed to join 192.0.2.2: Conflicting address for elm") +
+			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
 		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
 		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
 		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", WrongSetup, "arrive at another"},

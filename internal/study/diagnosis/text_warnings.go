@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
@@ -74,19 +73,17 @@ func (r *Report) isPartOfAnswer(w Warning) bool {
 func (w Warning) write(page text.Page) {
 	writeParagraph(page, leadIns[w.Status]+": "+w.Meaning+".")
 
-	writeIndented(page, "  ", w.origin+":")
-	writeIndented(page, "    ", text.Printable(w.Line))
+	page.Paragraph(w.origin + ":")
+	const indent = "    "
+	for _, line := range text.Wrap(text.Printable(w.Line), text.Width-len(indent)) {
+		page.Printf("%s%s\n", indent, line)
+	}
 
 	if w.isOverByJoin {
-		writeIndented(page, "  ", "The join succeeded later, which is normal.")
+		page.Paragraph("The join succeeded later, which is normal.")
 		return
 	}
-	writeIndented(page, "  ", w.focus+" "+w.Remedy)
-}
-
-func writeIndented(page text.Page, indent, paragraph string) {
-	lines := text.Wrap(paragraph, text.Width-len(indent))
-	page.Printf("%s%s\n", indent, strings.Join(lines, "\n"+indent))
+	page.Paragraph(w.focus + " " + w.Remedy)
 }
 
 // note returns a warning in one sentence.

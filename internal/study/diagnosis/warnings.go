@@ -89,7 +89,7 @@ func (w weighing) isOpen(lines *agentlog.ErrorLines, at time.Duration) bool {
 	return at > joined
 }
 
-// hasFailedToJoin reports whether the writer of some errors has failed to start or to join, and has not succeeded since.
+// hasFailedToJoin reports whether the writer of some errors has failed to start or to join, without a later success.
 func (w weighing) hasFailedToJoin(lines *agentlog.ErrorLines) bool {
 	_, hasJoined := w.joined[writerOf(lines)]
 	if !lines.IsOfStart || hasJoined {
