@@ -49,7 +49,7 @@ type Config struct {
 	InitTimeout time.Duration
 
 	// QueuesClients imitates Maelstrom, where a request waits behind the next packet that is in flight to its
-	// node. This makes latencies look shorter.
+	// node. This makes latencies look shorter: at 100 ms per hop, the median can fall by some tens of milliseconds.
 	QueuesClients bool
 
 	// AllowsRateZero imitates Maelstrom, where a Rate of 0 gives a run with only the setup and the final reads.

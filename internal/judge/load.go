@@ -180,6 +180,8 @@ func (h *host) hadSlowReplySince(from time.Duration) bool {
 // weighLoad warns of a high load, and sets r.IsOverloaded. It reports whether the run has problems and the load may
 // have caused all of them.
 func (h *host) weighLoad(r *Result) (isInconclusive bool) {
+	// Load during the workload does not excuse a wrong final read. It still deserves a warning, because it can trigger
+	// a bug that an idle machine hides, such as a short timeout for a service.
 	var warning string
 	if h.wasOverloaded(0, h.cfg.Duration) {
 		warning = h.describeLostTime("the workload", 0, h.cfg.Duration)

@@ -72,8 +72,6 @@ func newJudgeTestCommand(c *cli) *cobra.Command {
 Judge a program with a command line of Maelstrom: write gossip judge in place of maelstrom. The flags have Maelstrom's
 units and defaults, and the report and the exit codes are those of gossip judge.
 
-The workloads kafka, txn-rw-register, txn-list-append and lin-kv are not about gossip, and need Maelstrom itself.
-
 doc/guides/own-node.md has the command for each of the Gossip Glomers challenges 1 to 4. doc/reference/judge.md lists
 the differences from Maelstrom.
 

@@ -49,12 +49,9 @@ in the web UI. With --plain, or if standard output is not a terminal, the comman
 and a summary. With -o json, it prints the lines of the trace file unchanged.
 
 --from, --until and --node select the events to print, and imply --plain. The summary covers all events up to --until.
-The output is also plain text if --message is not 1, or if the trace has neither messages nor a membership.
 
 A trace from gossip judge follows one value that a client submitted, and its summary says why any nodes lack that
 value. --node then also accepts the program's names for its nodes: n0 is node 1. A replay never starts the program.
-
-A trace that was modified or truncated is reported as an error.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip simulate random-regular 3 -n 64 --protocol rumor --trace run.jsonl

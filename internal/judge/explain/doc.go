@@ -16,7 +16,8 @@
 //
 // The deltas of a counter are small numbers that repeat, so they cannot be followed. WrongStore and WrongSum instead
 // test a few ways in which a counter can go wrong against the numbers in the record. They quote a message only if these
-// numbers confirm its part, because an innocent message misleads more than no message.
+// numbers confirm its part, because an innocent message misleads more than no message. The record has only the
+// beginning of long fields and stored values, so small runs are explained best.
 //
 // No verdict depends on this package.
 package explain

@@ -80,7 +80,8 @@ func (e *Explainer) hadValueAtCrash(ev *evidence, crashAt time.Duration) bool {
 const maxSizeSpread = 32
 
 // isOpaque reports whether a packet may carry values without naming them, even if no read has shown this. Such a packet
-// comes from a node, and the packets of its type vary in size although they never name a value.
+// comes from a node, and the packets of its type vary in size although they never name a value. A type that mixes
+// plain numbers with encoded values is not opaque, so only reads, such as those of --probe, reveal the encoded values.
 func (e *Explainer) isOpaque(packet int) bool {
 	p := &e.h.Packets[packet]
 	t := e.h.Types[p.Type]

@@ -11,7 +11,7 @@ import (
 	"gossip/topology"
 )
 
-// The bounds of the settings that are drawn. doc/reference/judge.md lists them.
+// The bounds of the settings that are drawn. doc/reference/judge.md mentions those of the number of nodes.
 const (
 	minNodes, maxNodes             = 2, 6
 	minDuration, maxDuration       = 3 * time.Second, 8 * time.Second

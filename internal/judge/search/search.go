@@ -28,7 +28,7 @@ type Options struct {
 	Fixed Fixed
 
 	Runs    int  // the number of runs that must pass
-	Crashes bool // the cases may have crashes
+	Crashes bool // the cases may have crashes, which Maelstrom's challenges do not require a program to survive
 	Cores   int  // the number of cores of the machine; see Parallel
 
 	// RecordDir is the directory for the files of a failure. "" means a new directory in the working directory.
