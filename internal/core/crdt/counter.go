@@ -67,7 +67,7 @@ func sameTotal(entries []*Entry, e *Entry, op Op) *Entry {
 }
 
 // maxSum is where the value of a counter saturates. A counter can reach it only if hundreds of nodes each add MaxCount
-// at the same time.
+// at the same time. Values beyond MaxCount are exact, but JSON parsers that use floating-point numbers round them.
 const maxSum = 1 << 62
 
 // sumOf returns the value of a counter with these entries.
@@ -245,7 +245,8 @@ func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
 }
 
 // history holds the times and totals of a replica's own additions that later additions have replaced. It keeps two
-// generations, and so at least the last maxHistory additions.
+// generations, and so at least the last maxHistory additions. The history does not survive a restart. A replica that
+// learns late of a deletion can undo only those of its replaced additions that the history still has.
 type history struct {
 	// older and newer are the generations. Each maps the Entry.firstAddition of a total to the additions of that total,
 	// oldest first.
