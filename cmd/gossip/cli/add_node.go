@@ -72,13 +72,7 @@ Add a node to the running network and link it to the nodes listed in --peers, or
 The command returns when the links are up.
 
 If the protocol guarantees delivery, as flood does, the new node first fetches the messages that were sent before it
-joined. It gets a message with a topic only if both it and one of its peers subscribe to that topic.
-
-Topics, tags, faults and --values that were set for all nodes apply to the new node too. If latencies depend on
-cities or regions, the node is placed in one.
-
-The new node opens its links, so its peers count as outbound. In the topology "dial", it chooses them among the
-nodes that accept links.
+joined. Topics, tags, faults and --values that were set for all nodes apply to the new node too.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",

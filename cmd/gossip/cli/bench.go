@@ -38,16 +38,12 @@ With --rate the load is open-loop: the clients together send R messages per seco
 report then also shows the latency from each message's scheduled send time, which includes any delay in
 sending it.
 
-Without --messages, the benchmark normally takes at most ten seconds. It takes longer if messages wait for a long
-timer of the protocol, because the default --timeout pauses meanwhile. Ctrl-C stops it early and prints the results
-so far. A message that does not reach every node in time is not an error; it lowers the delivered percentage
-(delivered_fraction in JSON).
-
-If the network was started with --compress, the texts are random, and --entropy says how well they compress.
+Without --messages, the benchmark normally takes at most ten seconds. Ctrl-C stops it early and prints the results
+so far. A message that does not reach every node in time is not an error, but lowers the delivered percentage.
 
 Other traffic during the benchmark is included in the relays, bytes and CPU time. "bench CPU" is the CPU
-time that this command itself used. The messages remain stored in the network, marked as read. Byzantine nodes are
-left out of all figures, unless --from names one.
+time that this command itself used. Byzantine nodes are left out of all figures, unless --from names one. The
+messages remain stored in the network, marked as read.
 
 ` + exitStatus(exitTimedOut, exitInconclusive, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip bench

@@ -41,8 +41,8 @@ func newGetMessagesCommand(c *cli) *cobra.Command {
 Show the messages that a node has received, in order of arrival. Each is listed with its paths: the nodes through
 which its copies came. Add the word unread or read to see only those messages; the default is all.
 
-Fetching a message marks it as read, even if a pipe to head cuts off the output. A restart of the node makes its
-messages unread again. With --topic, only the messages of that topic are shown and marked as read.
+Fetching a message marks it as read, until the node restarts. With --topic, only the messages of that topic are shown
+and marked as read.
 
 Repeat -p to choose the paths, and -t to choose the timestamp format:
 

@@ -36,8 +36,8 @@ network is in one of these states:
 For durable networks, DATA says whether messages or keys are on disk: saved, none or unknown.
 
 [details]
-A network that was stopped, has died or failed to start can still hold other hosts, for example if its Nomad
-job could not be removed. The list then says so (holds_hosts in JSON), and gossip stop-network releases them.
+A network that "holds hosts" has left something on other machines, such as a Nomad job. gossip stop-network releases
+them.
 
 ` + exitStatus(),
 		Example: "  gossip list-networks\n  gossip list-networks -o json",

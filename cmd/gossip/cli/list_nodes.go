@@ -60,8 +60,6 @@ func newListNodesCommand(c *cli) *cobra.Command {
 List the nodes of the network with their address, process ID, state, message count, memory use, uptime and peers.
 
 If the protocol computes a mean or trains a model, each node's estimate or test error replaces the message count.
-The table also shows the hosts if the network spans several machines, and the names if the nodes come from a graph
-file.
 
 A node is in one of these states:
 
@@ -79,13 +77,8 @@ The table uses these marks:
   (drop), (corrupt), (lie)
                 the node has this Byzantine fault; see gossip help faults
 
-Below the table, the command lists these, if there are any:
-
-  - members that nodes consider suspect, dead or left
-  - active faults
-  - messages that nodes rejected for lack of a valid signature
-  - requests that nodes refused because they could not identify the caller as
-    their owner
+Below the table, the command reports active faults, members that nodes consider suspect or dead, and rejected
+messages and requests.
 
 --metrics adds the metrics that the protocol and the membership define, such as the size of a mesh and the
 fraction of it that Byzantine nodes hold. They are means over the honest nodes that respond, and the JSON also

@@ -40,7 +40,7 @@ Plot the current topology of the network: the nodes and the links between them. 
 default <network>.svg in the current directory.
 
 Nodes with many peers are drawn larger. A node that has crashed or does not respond is drawn hollow, and its links
-are faint and dashed. Names from a graph file are written beside the nodes where they fit.
+are faint and dashed.
 
 With --message, the plot shows how one message spread. A node's color shows the number of hops that the
 message took to reach it, and nodes that do not have the message are hollow.
@@ -56,9 +56,8 @@ The extension of FILE selects an image, or an export of the graph:
 An export has only the live nodes, labeled with their names if they have any. Add .gz to the extension to compress
 it. gossip start-network file FILE starts a network from any export.
 
-If FILE exists, it is kept as FILE~, or as FILE.~2~ and so on if that name is taken. Only images and unedited
-exports are replaced without a backup; gossip recognizes its exports by an extended file attribute. The flags --plot
-and --trace of other commands follow the same rule.
+If FILE exists, it is kept as FILE~, unless it is an image or an unedited export. The flags --plot and --trace of other
+commands follow the same rule.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip plot

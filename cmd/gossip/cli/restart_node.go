@@ -37,14 +37,11 @@ func newRestartNodeCommand(c *cli) *cobra.Command {
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The command
 returns when the node has its links and its data.
 
-The new process fetches the messages from its peers if the protocol guarantees delivery, and from disk if the
-network was started with --durable. The command does not wait for peers that do not respond.
+Each NODE may also be a list or a range, such as 3,5 or 9..12. Several nodes are restarted one after the other.
 
-Several nodes are restarted one after the other. Each NODE may also be a list or a range, such as 3,5 or 9..12.
-
-A running node first hands its messages and shared state over to its peers, and gives up if the transfer stalls. The
-command warns if no peer takes them. A node that does not respond is killed, and a dead node is simply started
-again.
+A running node first hands its messages and shared state over to its peers. A node that does not respond is killed,
+and a dead node is simply started again. The new process fetches the messages from its peers if the protocol
+guarantees delivery, and from disk if the network was started with --durable.
 
 If the new process fails to start, nothing is changed. In a network with a hash ring (see gossip help locate), the
 node keeps its tokens.

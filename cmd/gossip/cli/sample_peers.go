@@ -41,10 +41,8 @@ protocol. Programs can use it through the /SAMPLE request.
 With --membership sampling, a member's age grows with each exchange. With other membership protocols, it is
 the number of periods since the node learned of the member.
 
-With --tag, the node chooses among the live members that have all the given tags, itself included, and shows
-their tags. You can use this for load balancing: for each set of tags, --by uniform returns every matching member
-once before it repeats one. The node chooses only
-among the members that it knows (see list-members), and warns if it may lack tags.
+With --tag, the node chooses among the live members that it knows and that have all the given tags, itself included.
+You can use this for load balancing, because --by uniform returns every matching member once before it repeats one.
 
 ` + exitStatusWith(map[int]string{exitGoal: "no live member has the tags of --tag"},
 			exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),

@@ -26,34 +26,20 @@ live nodes have it.
 TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen.
 
 With --wait, the command reports how long the message took to reach all live nodes, or the fraction of them that
---coverage gives. If --timeout expires first, the exit code is 3. Some cases change how long it waits:
-
-  - If too few nodes are connected to NODE, it exits with 3 at once.
-  - If a fault has cut them off, it warns and waits for the fault to end,
-    provided that the fault has an end time or that you give --timeout.
-  - The default timeout pauses while messages wait for a long timer of the
-    protocol. If the protocol repairs losses less often than every 5s, the
-    default is also longer by that interval.
+--coverage gives. The default --timeout is extended for protocols with long timers. If a fault has cut off too many
+nodes, the command fails at once, unless the fault has an end time or you give --timeout.
 
 With --relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
 This applies to flood, the default protocol.
 
-If TEXT is -, each line of standard input is sent as a message:
+If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. If a line cannot be sent,
+the other lines are still sent, and the exit code is 1. No line is lost or repeated if you restart NODE meanwhile.
 
-  - Blank lines are skipped, and the input may pause for any time.
-  - A line that cannot be sent is reported with its line number. The other
-    lines are still sent, and the exit code is 1.
-  - With --wait, a node counts as reached once it has all the messages.
-  - If you restart NODE with restart-node, no line is lost or repeated. If
-    NODE is dead or removed, the command ends at the next line.
+With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts only them;
+see gossip help subscribe.
 
-With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts
-only them; see gossip help subscribe. NODE keeps the message even if it does not subscribe. If no live node
-subscribes, the command warns; with --wait it sends nothing, and the exit code is 3.
-
-With --urgent, the message overtakes ordinary messages at every hop where they queue behind an upload limit or a
-slow peer. It also skips the batching delay (the protocol parameter linger). It does not interrupt a packet that is
-being sent, and ordinary messages always keep a tenth of each link's capacity.
+With --urgent, the message overtakes ordinary messages wherever they queue behind an upload limit or a slow peer. It
+also skips the batching delay (the protocol parameter linger).
 
 `
 

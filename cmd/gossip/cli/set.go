@@ -29,10 +29,8 @@ has a copy, and writes spread by gossip.
 The key is a last-writer-wins register: of two writes to the same key, the later one wins on every node. A key can
 instead be a counter (see gossip add) or a set (see gossip add-element).
 
-With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a
-value, which is the rest of the line; blank lines are skipped. All lines are checked before the first write,
-and then written in order, also across a restart of the node. If a write fails, the error gives the line at
-which to continue.`,
+With - as the only argument, the command reads standard input. Each line is a key, a space or tab, and a value, which
+is the rest of the line. All lines are checked first, and then written in order.`,
 		Example: "  gossip set color green --node 3\n  seq 20000 | sed 's/.*/key& value&/' | gossip set -",
 	})
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

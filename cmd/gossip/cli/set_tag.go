@@ -33,10 +33,7 @@ spread to all nodes by gossip, and list-members and sample-peers can select memb
 tags of up to 256 bytes.
 
 With --ttl, the tags expire unless you repeat the command in time, which makes them a health check. Every node sees
-them expire, even if their owner is paused, cut off or dead. A later renewal brings them back.
-
-Tags with --ttl are kept only in the shared state, where they are as safe as any other write. The command sets them
-at the nodes that respond, and fails if one of the nodes does not.`,
+them expire, even if their owner is paused, cut off or dead. Such tags can be set only at nodes that respond.`,
 		Example: `  gossip set-tag 1..4 service=web port=8080
   gossip set-tag 3 healthy=yes --ttl 10s`,
 	}

@@ -37,20 +37,14 @@ If the protocol is designed for more than 3 peers, the default topology has that
 topology, protocol and parameters of a real system; see gossip presets.
 
 --scenario FILE starts the network that a scenario file describes, but does not run the file's workload, such as its
-messages. If the file sets no latency or number of nodes, the defaults of start-network apply, and a note names them.
+messages.
 
 Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
 take the shortest path.
 
 With --durable, the nodes keep their messages and shared state on disk. After a stop or a reboot, --resume restarts
-the network with that data. If you start a new network with the same name instead, the saved one is renamed to
-NAME-previous.
-
-With --resume, you can raise --store-limit, and change --retain and --grace. Other settings must be omitted or
-unchanged.
-
-If no network is saved yet, --resume starts a new durable one, provided that you also give a topology or --durable. A
-system service can therefore use the same command for its first start and for every restart.
+the network with that data and its saved settings. You can then raise --store-limit, and change --retain and --grace.
+If no network is saved yet, --durable --resume starts a new one, so a system service needs only one command.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 

@@ -41,9 +41,8 @@ restores them.
 
 With --all, the command stops every network, and succeeds even if none is running.
 
-If machines or containers share the state directory, a network can be stopped only where it was started.
---all warns about the networks of other machines and containers, and skips them. If such a machine has been
-restarted, renamed or removed, --forget records its network as stopped, without ending any process there.
+If machines or containers share the state directory, a network can be stopped only where it was started. If that
+machine has been restarted, renamed or removed, --forget records its network as stopped, without ending any process.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",

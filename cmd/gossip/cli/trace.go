@@ -34,12 +34,10 @@ The summary includes these metrics:
   Relays received    copies received from peers, including duplicates
   Duplicates         copies received by a node that already had the message
   Redundancy (RMR)   relative message redundancy: relays received per delivery
-                     from a peer, minus 1; 0 for a perfect tree, and if no peer
-                     delivered the message
+                     from a peer, minus 1; 0 for a perfect tree
 
 The metrics are defined as in gossip simulate, and computed from what the live nodes report. For a message
-with a topic, coverage and times count only the nodes that subscribe to it now. The copies that other nodes
-dropped are not counted.
+with a topic, coverage and times count only the nodes that subscribe to it now.
 
 A node shown in parentheses forwarded the message, but has since exited, lost the message or stopped
 responding.
@@ -49,7 +47,7 @@ uncertainty" shows the remaining error.
 
 -o dot prints the tree for Graphviz. With -o json, "accepted_ns" is the Unix time at which the origin
 accepted the message, "time" and "time_ns" are the milliseconds and nanoseconds since then, and "from" is 0
-at the origin. If the nodes have names from a graph file, "node_names" has them by ID.
+at the origin.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip trace

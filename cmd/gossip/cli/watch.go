@@ -50,9 +50,8 @@ types are shown except that of --views.
 The command runs until you press Ctrl-C, the --for duration elapses or the network stops, and then exits
 with code 0.
 
-Events that arrive within 20 ms of each other are sorted by time. New nodes are discovered once per second,
-and their earlier events are not shown. If the command cannot keep up, it does not slow the network down:
-events are dropped, and a "missed" line reports how many.
+The command never slows the network down. If it cannot keep up, events are dropped, and a "missed" line reports how
+many. The events of a new node may be missing for its first second.
 
 With -o json, each event is an object. Its fields include:
 
