@@ -86,7 +86,8 @@ func noReplyError(h Host, node record.Node, err error) error {
 const busyTimeout = 15 * time.Second
 
 // RequestContext returns the context of one request to a node on a host. It ends when ctx ends, when the node has
-// used no processor time for statedir.StallTimeout, or after busyTimeout.
+// used no processor time for statedir.StallTimeout, or after busyTimeout. Only Linux reports the processor time of a
+// node, so on other systems a busy node gets no more time than a stalled one.
 func RequestContext(ctx context.Context, h Host, node record.Node) (context.Context, context.CancelFunc) {
 	return requestContext(ctx, func() uint64 { return h.Inspect(node).CPUTicks })
 }

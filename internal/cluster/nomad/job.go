@@ -84,7 +84,7 @@ func sliceGroup(j record.Job) *api.TaskGroup {
 		},
 
 		// A slice is never rescheduled or replaced, because it would get another address, and because a silent slice
-		// may come back.
+		// may come back. The disconnect block needs Nomad 1.8 or later.
 		ReschedulePolicy: &api.ReschedulePolicy{Attempts: new(0), Unlimited: new(false)},
 		Disconnect: &api.DisconnectStrategy{
 			LostAfter: new(time.Hour),

@@ -19,7 +19,8 @@ func minProbeGap(s software) time.Duration {
 	return 400 * time.Millisecond
 }
 
-// isTooBusy reports whether segments have events that one agent cannot have written.
+// isTooBusy reports whether segments have events that one agent cannot have written. It cannot recognize a few merged
+// lines, or excerpts that follow each other in time, which look like one log.
 func isTooBusy(segments []*segment) bool {
 	probes, quickProbes, repeats := 0, 0, 0
 	for _, g := range segments {

@@ -2,7 +2,7 @@
 //
 // A failed probe has two ends, the accuser and the accused, and either may be at fault. A member is a culprit if it is
 // at an end far more often than chance explains, and if the culprits together explain most of the failed probes. When
-// in doubt, the package names nobody. doc/reference/diagnose.md states the rule for users.
+// in doubt, the package names nobody. doc/reference/diagnose.md summarizes the rule for users.
 //
 //	report := diagnosis.Diagnose(logs, diagnosis.Options{})
 //	err := report.AddDraft(ctx)
