@@ -36,10 +36,8 @@ The command gives one of these verdicts:
 Unless the setup is wrong, it then shows who declared whom failed, and a gossip simulate command that approximates
 the incident.
 
-The evidence against a culprit consists of accusations: probes that failed, or that were answered only over TCP.
-Either the sender or the target of such a probe may be at fault. A member is a culprit if it takes part in far more
-accusations than chance explains, or was down for a long time. The culprits together must also explain the incident.
-A member is never blamed on the evidence of its own log alone.
+An accusation is a probe that failed, or that was answered only over TCP. Either end of it may be at fault, so a
+culprit is a member that takes part in far more accusations than chance explains, or that was down for a long time.
 
 The logs may be text or JSON, compressed with gzip, rotated, or merged with the prefixes of journald, syslog, kubectl
 logs --prefix, docker compose or grep -H. They need the level INFO, and for Alertmanager DEBUG.

@@ -20,8 +20,8 @@ func newMetricsCommand(c *cli) *cobra.Command {
 Serve the metrics of all nodes for Prometheus at http://HOST:PORT/metrics. The command runs until you press
 Ctrl-C, and then exits with code 0. With -o text or -o json, it prints the metrics once instead.
 
-gossip_node_up is 0 for a node that does not respond within five seconds, or within three quarters of a
-shorter scrape timeout. While the network is stopped, Prometheus shows the target as down.
+gossip_node_up is 0 for a node that does not respond within five seconds, or in time for the scrape. While the
+network is stopped, Prometheus shows the target as down.
 
 The metrics of simulations are a different set; see gossip help simulate-metrics.
 

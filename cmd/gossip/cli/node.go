@@ -18,11 +18,8 @@ func newNodeCommand(c *cli) *cobra.Command {
 Run a single node in the foreground, by hand or under a process manager. The node logs to standard error. On
 SIGTERM, Ctrl-C or a /STOP request, it forwards the messages that it has accepted and then exits.
 
-start-network runs this command once per node, or the smaller gossip-node program if that is installed next
-to gossip.
-
-Two nodes are linked when each lists the other with --peer. Both must use the same protocol. A peer's weight
-defaults to 1, and is used only by protocols with the parameter peers=weighted.
+Each node needs its own ID. Two nodes are linked when each lists the other with --peer, and both must use the
+same protocol. A peer's weight defaults to 1, and matters only with the parameter peers=weighted.
 
 With a --membership protocol, one running --peer is enough as a seed node to join the network. Nodes that
 share a --key-file also use UDP.
@@ -31,20 +28,12 @@ Give each network its own --run token, and pass it to all of its nodes. Nodes li
 Without tokens, two networks that use a membership can merge by accident, with their messages and shared state: it
 is enough that a node of one reuses an address of the other.
 
-Each node needs its own ID. If two live nodes have the same one, the one that started later exits with an
-error that names both addresses. A node that has ended may restart on another address.
-
 With --signed, the node signs its messages and rejects all copies without a valid signature. All nodes of the
 network need the flag; gossip create-keys makes their keys.
 
-Who may connect to the node depends on where it runs:
-
-  - On a loopback address, it accepts only the user who runs it, and root.
-  - On any other address, callers must authenticate over TLS with the key in
-    --key-file, and the node does not use UDP.
-  - If the system cannot identify callers, as on macOS, the second rule also
-    applies on a loopback address. Without --key-file, the node then creates a
-    key in the state directory.
+On a loopback address, the node accepts only the user who runs it, and root. On any other address, callers must
+authenticate over TLS with the key in --key-file, and the node does not use UDP. It also requires TLS if the
+system cannot identify callers, as on macOS.
 
 With --open, the node accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
 

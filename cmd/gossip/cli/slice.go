@@ -29,16 +29,12 @@ single machine.
 A slice serves one network, the one named by -N, and remains available for the next start when that network
 is stopped. It runs until Ctrl-C or SIGTERM, and its nodes exit with it.
 
-A slice accepts only clients that authenticate with the network's key, over TLS 1.3. The key is read from
-.keys/NETWORK in the state directory (~/.local/state/gossip), and is generated if that file does not exist.
-Unless the machines share a home directory, copy one key file, with mode 0600, to every host and to the
+A slice accepts only clients that have the network's key. It generates the key if the default key file does not
+exist. Unless the machines share a home directory, copy one key file, with mode 0600, to every host and to the
 machine where you run the commands.
 
 With gossip start-network --on nomad --hosts N, you do not need to start slices or copy keys. NOMAD_ADDR and
-the other NOMAD_* environment variables select the Nomad cluster. gossip help start-network lists the
-related flags.
-
-In both cases the nodes listen on free ports, unless you pass --ports-origin to start-network.
+the other NOMAD_* environment variables select the Nomad cluster.
 
 ` + exitStatus(exitBusy),
 		Example: `  gossip slice
