@@ -85,6 +85,7 @@ func contenders() []contender {
 		{name: referenceName, title: "`raw`"},
 		protocol("flood"),
 		protocol("plumtree"),
+		// In each cycle, a node sends all its rumors to the same peer, so under load many messages miss the same node.
 		protocol("rumor"),
 		protocol("hybrid"),
 		protocol("antientropy"),

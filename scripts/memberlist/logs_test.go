@@ -32,6 +32,9 @@ var (
 // truth.txt, as test data for gossip diagnose:
 //
 //	go test -run Logs -args -dir /tmp/logs -program serf -n 12 -length 2m -incident in=0.7+stall=8s
+//
+// The lines are the libraries' own, except that dskit itself does not run: memberlist gets its settings and a model of
+// its transport, and the agents imitate its log format and its lines on starting, leaving and failed writes.
 func TestLogs(t *testing.T) {
 	if *logDir == "" {
 		t.Skip("this is a generator, not a check; name a -dir to run it")

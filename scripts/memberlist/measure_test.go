@@ -48,6 +48,14 @@ var (
 //
 //	go test -run Measure -timeout 0 -args -scenario crash -config wan -length 150s -runs 40
 //	go test -run Measure -timeout 0 -args -scenario incident -n 50 -length 2m -runs 20 -out 0.5
+//
+// For the other incidents, replace -out 0.5 with -in 0.8 (incoming loss), -rack 1 -in 1 -out 1 -udp (blocked UDP),
+// -stall 12s (stalls) or -rack 1 -lag 2s (a late node). The scenario partition prints t_recover as healed_100.
+//
+// The next command measures Loki. With -config mimir it uses Mimir's writers, and -seeds 3 limits the seeds:
+//
+//	go test -run Measure -timeout 0 -args -scenario split -config loki -n 30 -cut-off 15 \
+//		-pause 4m -length 5m -rejoin 1m -runs 20
 func TestMeasure(t *testing.T) {
 	if *scenario == "" {
 		t.Skip("this is a measurement, not a check; select a -scenario to run it")

@@ -130,24 +130,14 @@ The output of each experiment names its sources and the gossip simulate commands
 The title of the column with the targets says where they come from:
 
 %s
-All targets of the experiments sampling and hyparview come from the independent implementation.
-
-The number in parentheses after a target is how far our result is above or below it, in combined standard errors. A
-result agrees if it is within %v standard errors (3 in the experiment swim), or within the tolerance or the bounds
-that its row gives. There are three special verdicts:
-
-  exact               every single run matched the target
-  too few runs        the result misses the tolerance of a TARGET, but by at
-                      most %v of its standard errors
-  not judged          the target is shown only for comparison
+A result agrees if it is within %v combined standard errors of its target, or within the tolerance that its row gives.
+If a result differs for a known reason, a note explains why. Any other difference is marked with an exclamation mark,
+and the exit code is %d.
 
 In a --plot, each dot is our result divided by its target.
 
-If a result differs for a known reason, a note explains why. Any other difference is marked with an
-exclamation mark, and the exit code is %d.
-
 TABLES
-`, columns, reproduce.MaxDeviation, reproduce.MaxMiss, exitGoal)
+`, columns, reproduce.MaxDeviation, exitGoal)
 
 	for _, t := range reproduce.Tables(reproduce.Options{}) {
 		b.WriteString(entry(t.Name, t.Title))

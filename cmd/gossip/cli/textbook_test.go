@@ -22,7 +22,7 @@ func simulatedMean(t *testing.T, metric, flags string, faults ...string) float64
 	return gjson.Get(stdout, "points.0.metrics."+metric+".mean").Num
 }
 
-// The first target is the mean of 200 graphs from NetworkX's barabasi_albert_graph.
+// The first target is the mean of 200 graphs from barabasi_albert_graph of NetworkX 3.6.1.
 func TestTrianglesWeakenAGraphUnderAttack(t *testing.T) {
 	t.Parallel()
 	const attack = "crash 10% hubs"

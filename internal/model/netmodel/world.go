@@ -13,7 +13,17 @@ import (
 )
 
 // The one-way latency between two cities is a constant plus a multiple of the time that light in a fiber takes
-// along the great circle. doc/reference/network-model.md has the fit to measured round trips, and its error.
+// along the great circle. Both are rounded from a line that was fitted to measured round trips by least absolute
+// deviations: 8.25 ms + 0.01628 ms per km. doc/reference/validation.md has the errors of the rounded constants.
+//
+// The data is in cmd/latencygen/latencies of github.com/relab/hotstuff, and has no dates:
+//
+//   - The fit uses the first 48 rows and columns of wonderproxy.csv (commit e517711), from Melbourne to Buenos Aires,
+//     and each pair of cities once. "Mexico" is Mexico City, and "Malaysia" is Kuala Lumpur.
+//   - The check uses aws.csv (commit edc0f39), with the mean of both directions for each pair of regions. The regions
+//     in North America are at Ashburn, Columbus, San Jose, Boardman and Montreal.
+//
+// The distances are between the city centers, on a sphere with a radius of 6,371 km.
 const (
 	cityLatency  = 4 * time.Millisecond // the constant, which is also the latency within a city
 	routePercent = 163                  // the multiple, in percent

@@ -56,6 +56,8 @@ func consulCut(runs int) []series {
 	const fewRuns = "3 runs probably understate the spread: nobody probes node 11 while it is listed as dead, " +
 		"which can last minutes. A third of our runs lie in the target's range, and most others below it"
 
+	// The target omits a shorter cut of the real Consul, in which node 11 stayed listed as dead. That cut had only 54
+	// failed probes in 150 s.
 	failedProbes := consulTarget("failed_probes", "211").between(194, 228).explainedBy(fewRuns) // 208, 209 and 215
 
 	return []series{{
