@@ -13,7 +13,8 @@ type backoff struct {
 }
 
 // synBackoff repeats a SYN at 1, 2, 3, 4, 5, 7, 11, 19 s and so on. The equal waits are the 4 of Linux's default
-// tcp_syn_linear_timeouts, and the first one of the exponential backoff.
+// tcp_syn_linear_timeouts, and the first one of the exponential backoff. Kernels from before 2023 lack that setting,
+// and repeat a SYN at 1, 3, 7, 15 s.
 var synBackoff = backoff{rto: time.Second, equalWaits: 5}
 
 // wait returns the time until the next transmission, given how many transmissions have been lost.
@@ -23,6 +24,9 @@ func (b backoff) wait(lost int) time.Duration { return b.rto << max(0, lost-b.eq
 const defaultTCPTimeout = 10 * time.Second
 
 // TCP models the connection over which a membership sends a packet. Losses delay the packet instead of dropping it.
+//
+// The model treats a packet as one segment, so it omits that Linux probes sooner if several segments are in flight. It
+// also omits Linux's own limits on retransmissions, which apply only after 2 minutes.
 type TCP struct {
 	Loss, ReturnLoss float64 // the probabilities of loss in the packet's direction and in the opposite direction
 	RoundTrip        time.Duration
@@ -36,8 +40,9 @@ type TCP struct {
 func (t TCP) timeout() time.Duration { return cmp.Or(t.Timeout, defaultTCPTimeout) }
 
 // dataBackoff repeats data after 1, 2, 4, 8 retransmission timeouts and so on. The first repetition is a tail loss
-// probe, which restarts the timer without doubling it.
+// probe (tcp_early_retrans=3), which restarts the timer without doubling it. Real timers fire a few percent later.
 func (t TCP) dataBackoff() backoff {
+	// This is tcp_rto_min_us. On a new connection, Linux uses two round trips instead if they are longer.
 	const minRTO = 200 * time.Millisecond
 	return backoff{rto: minRTO + t.RoundTrip, equalWaits: 2}
 }

@@ -8,8 +8,8 @@ type City struct {
 }
 
 // cities returns the places of --latency world. Their percentages add up to 100. The total of each region is its share
-// of Bitcoin's nodes in 2019, and the division within a region is our choice; see doc/reference/network-model.md.
-// Any change to this list, even to its order, changes the results of all seeds.
+// of Bitcoin's nodes in 2019, rounded from NetworkConfiguration.java of github.com/dsg-titech/simblock. The division
+// within a region is our choice. Any change to this list, even to its order, changes the results of all seeds.
 func cities() []City {
 	return []City{
 		// Europe: 50 %

@@ -19,7 +19,6 @@ type Placement struct {
 
 // Place sets the zones in a spec, and assigns its nodes to the rows of the matrix. The spec must have its number of
 // nodes, but no defaults yet. file has the names of the nodes, if the graph is from a file.
-// doc/reference/network-model.md lists the rules of the assignment.
 func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement, error) {
 	if err := in.setZones(spec); err != nil {
 		return Placement{}, err
