@@ -31,8 +31,8 @@ type KeyLocation struct {
 // KeyView is one answer for a key (see ring.Placement), with the nodes that give this answer.
 type KeyView struct {
 	Nodes    []gossip.NodeID `json:"preference_list"` // the nodes that store the key
-	Down     []gossip.NodeID `json:"down"`
-	StandIns []gossip.NodeID `json:"stand_ins"`
+	Down     []gossip.NodeID `json:"down"`            // the listed nodes that are considered dead
+	StandIns []gossip.NodeID `json:"stand_ins"`       // the live nodes that take their places
 	SeenBy   []int           `json:"seen_by"` // the nodes that give this answer
 }
 

@@ -12,6 +12,9 @@ import (
 // the packets of the exchanges. A node probes members outside its view, and begins an exchange only with a member that
 // has a different root, or a much earlier or later beat. In a well-mixed overlay all nodes have the same root and
 // similar beats, so probes leave the views as they are.
+//
+// A repair need not last. If cuts let a node reach only a few members, its random view may contain none of them for
+// some cycles. The metric components then exceeds 1, and a message can take minutes to reach that node.
 
 const (
 	// silentCycles is view.ElectionRules.Silence. A node gets a later beat in most cycles. If it gives up a live root

@@ -10,6 +10,10 @@ import (
 
 // This file has the rules that Grafana's library dskit adds to those of memberlist, for Loki and Mimir. The parameter
 // rules=dskit selects them.
+//
+// Both products build with Grafana's fork of memberlist, which by default probes and suspects as the original does.
+// dskit turns rejoining off by default, because it is expensive with many seed nodes; see
+// https://github.com/grafana/mimir/issues/16254.
 
 // dskitDeadTime is the default of gossip_to_dead_nodes_time, which does not depend on pull_push_interval.
 const dskitDeadTime = 30 * time.Second

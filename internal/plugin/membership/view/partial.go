@@ -159,6 +159,8 @@ func (v *Partial) NextLost() gossip.NodeID {
 }
 
 // reserveSize is the number of slots in a reserve. In a network with fewer nodes, a node forgets no member.
+// A node probes one slot or one contact at each attempt to reconnect. So if only one pair of nodes can link two parts
+// of the overlay, finding that pair can take reserveSize + 1 attempts.
 const reserveSize = 64
 
 // reserve holds members that a node has known, and that it probes in turn. Views forget members, so two parts of a

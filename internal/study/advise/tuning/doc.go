@@ -11,8 +11,8 @@
 // stricter by the measured shortfall.
 //
 // An incident is a list of faults that the user wants to survive. No formulas exist for incidents, so incident.go
-// tries one remedy after another (remedies.go), and replays the faults with each (replay.go). outage.go measures up to
-// which length of a network outage the settings hold.
+// tries one remedy after another (remedies.go), and replays the faults with each (replay.go). silence.go measures the
+// longest stall and the longest network outage that the settings tolerate.
 //
 // Each simulation is made from the arguments of gossip simulate, so that users can repeat it.
 package tuning

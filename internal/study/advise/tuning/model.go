@@ -21,7 +21,10 @@ type Prediction struct {
 const pauseSurvival = 0.95
 
 // model has the formulas for one combination of settings in a network. Its times are in seconds, and its rates are per
-// node and second. doc/reference/memberships.md explains the formulas.
+// node and second.
+//
+// The formulas assume independent packet loss, one crash or pause at a time, and no overloaded nodes or partitions.
+// gossip advise --theory prints them.
 type model struct {
 	Settings
 	net     *network
