@@ -48,17 +48,15 @@ The table has two rows for each protocol. The first is the prediction. The secon
 runs reached all live nodes, and the mean time to the last delivery. PAYLOAD and CONTROL count the packets that the
 whole network sends per message.
 
-TOPOLOGY must be random-regular [DEGREE] or full. You can also give it with --topology and --degree.
-
-Times assume a latency of 10ms per packet. If a protocol works in rounds, a round takes one interval of the protocol.
---loss models a network that drops packets, as with UDP. The links of start-network lose no packets unless you pass
---loss there too.
+TOPOLOGY must be random-regular [DEGREE] or full. Times assume a latency of 10ms per packet. If a protocol works in
+rounds, a round takes one interval of the protocol. --loss models a network that drops packets, as with UDP. The
+links of start-network lose no packets unless you pass --loss there too.
 
 TUNING FAILURE DETECTION
 
 With --membership swim, the command starts from the settings of --preset, and changes as few as possible to meet your
-goals: --detect, --false-alarms and --pause. It changes only settings that Consul offers, or with --preset loki, those
-that Loki and Mimir offer. Without a goal, it reports what the preset achieves.
+goals: --detect, --false-alarms and --pause. It changes only settings that the system of the preset offers.
+Without a goal, it reports what the preset achieves.
 
 The output has the figures before and after the change, a block for your configuration file, and a command that
 repeats the simulation. If no settings meet the goals, the command shows the closest ones, and exits with code 3.

@@ -34,9 +34,8 @@ Times are measured from now. The command prints each fault as it is injected or 
 the name that gossip heal accepts.
 
 If the fault starts now and has no end time, the command returns at once and the fault stays active until
-you run gossip heal. For any other fault, and for one that repeats, the command
-keeps running until the last scheduled change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears
-the faults that it injected. If its output is a closed pipe, it still follows the schedule.
+you run gossip heal. If the fault starts later, ends or repeats, the command keeps running until the last scheduled
+change. Ctrl-C, SIGTERM or closing the terminal stops it early and clears the faults that it injected.
 
 Link settings, such as --latency and --loss, apply to all links. You can also write them without hyphens, as in
 gossip fault loss 10%. Each overrides the value with which the network was started, until you clear it:
@@ -45,8 +44,7 @@ gossip fault loss 10%. Each overrides the value with which the network was start
   gossip heal all                   clears all injected settings and faults
   gossip fault --loss 2% --for 10s  clears the setting after 10 seconds
 
-If you give both a FAULT and link settings, --for clears only the FAULT. The fault "slow" multiplies the latency, so
-it works only if the links have one.
+If you give both a FAULT and link settings, --for clears only the FAULT.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: `  gossip fault crash 3                       # node 3

@@ -48,8 +48,7 @@ heartbeat does not rise, and the node declares the member dead when it exceeds p
 A member that is new or has come back counts as dead until the node has proof that it lives ("unconfirmed").
 
 Tags are set with set-tag or start-network --tag, and spread as shared state. A tag that expires is followed by
-the time that it has left, in parentheses. A member that is dead or has left has no tags. With --tag, the command
-warns if the node may lack tags because it has restarted and cannot reach its peers.
+the time that it has left, in parentheses. A member that is dead or has left has no tags.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",

@@ -48,10 +48,9 @@ Without a KEY, the command compares the whole ring. For each node it shows the f
 the fraction that it stores as any of the replicas, and a key that it owns. --owned-by finds such a key and
 locates it, for example one that moves to a new node.
 
-With --wait, the command asks four times a second until all nodes that answer agree, and prints each change.
-Nodes also have to agree on which of the listed nodes are down. Without --wait, disagreement is no error.
-
-A KEY is UTF-8 text of 1 to 1,024 bytes.
+With --wait, the command asks until all nodes that answer agree, also on which nodes are down. It prints each change:
+"split 8:3" means that 8 nodes give the answer that appeared first, and 3 give a newer one. Without --wait,
+disagreement is no error.
 
 ` + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the nodes did not agree in time",

@@ -36,11 +36,8 @@ leaves out. You can save the file, edit it, and pass it to gossip simulate --sce
 To use a preset, pass --preset NAME to simulate, start-network, run, compare, judge, node or ui. Your flags, TOPOLOGY
 and scenario file override the preset, and each --param overrides one parameter.
 
-Settings of the preset that do not fit yours are left out. For example, if you choose another protocol, the parameters
-of the preset's protocol do not apply.
-
-A preset never sets the number of nodes. If your network is too small for the preset's topology, the command adapts
-the topology and prints a note.
+A preset never sets the number of nodes. Settings of the preset that do not fit yours are left out or adapted. For
+example, if you choose another protocol, the parameters of the preset's protocol do not apply.
 
 ` + exitStatus(),
 		Example: `  gossip presets
