@@ -33,7 +33,7 @@ type KeyView struct {
 	Nodes    []gossip.NodeID `json:"preference_list"` // the nodes that store the key
 	Down     []gossip.NodeID `json:"down"`            // the listed nodes that are considered dead
 	StandIns []gossip.NodeID `json:"stand_ins"`       // the live nodes that take their places
-	SeenBy   []int           `json:"seen_by"` // the nodes that give this answer
+	SeenBy   []int           `json:"seen_by"`         // the nodes that give this answer
 }
 
 // Locate returns a Question that asks the given nodes for the preference lists of keys. If nodes is nil, it asks
