@@ -14,8 +14,8 @@ import (
 // MaxID is the largest node ID that Read keeps.
 const MaxID = 1_000_000_000
 
-// FileOptions control how a graph file is read. An option that is left empty is detected from the file, by the rules
-// in doc/reference/topologies.md.
+// FileOptions control how a graph file is read. An option that is left empty is detected from the file.
+// doc/reference/topologies.md lists the formats.
 type FileOptions struct {
 	// Format is one of FileFormats.
 	Format string `json:"graph_format,omitempty"`

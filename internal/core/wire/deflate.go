@@ -52,6 +52,8 @@ func PartOfFrame(frameSize, partSize, unpackedSize int) int {
 
 // Compressor makes frames. A Compressor takes up to 1 MB of memory, so all links should share one. The zero value is
 // ready to use. It is not safe for concurrent use.
+//
+// Large batches are compressed by compress/flate, so their sizes can change with the version of Go.
 type Compressor struct {
 	short  *shortflate.Encoder // compresses short inputs
 	writer *flate.Writer       // compresses the inputs that shortflate refuses

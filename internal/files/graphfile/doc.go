@@ -1,5 +1,5 @@
 // Package graphfile reads the graph files that other programs write, and returns plain nodes and edges.
-// doc/reference/topologies.md describes the formats and the rules for users.
+// doc/reference/topologies.md lists the formats and the flags for users.
 //
 // [Read] works in three steps, on a stream that it reads only once:
 //

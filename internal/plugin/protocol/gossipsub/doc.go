@@ -13,4 +13,6 @@
 //
 // The specification is at https://github.com/libp2p/specs/tree/master/pubsub/gossipsub. Where the specification leaves
 // a choice, or where go-libp2p-pubsub differs from it, this package follows go-libp2p-pubsub.
+//
+// Unlike that library, which accepts 10 IHAVE packets per peer and heartbeat, a node accepts any number.
 package gossipsub

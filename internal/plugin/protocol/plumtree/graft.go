@@ -111,7 +111,8 @@ func (t *plumtree) adaptiveTimeout() time.Duration {
 // node waits, because it follows the measured delays.
 //
 // If many messages of several origins are missing while others still arrive, the node has fallen behind. Requests
-// would add to its load, so it waits longer before it sends them.
+// would add to its load, so it waits longer before it sends them. At thousands of messages per second, a node that a
+// crash has cut off from the tree can look the same, and then repairs the tree late.
 func (t *plumtree) firstRequestAt(now time.Duration, m *missingMessage) time.Duration {
 	wait := t.adaptiveTimeout()
 	mayBeBehind := t.election.isContested(now) && !t.hasLostTreeLink(now) && t.isMerelyDelayed(m)
