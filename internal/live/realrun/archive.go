@@ -14,7 +14,8 @@ import (
 )
 
 // archive keeps the records of the processes that faults have ended or paused. A process loses its deliveries and its
-// counters when it crashes, so the run asks for them just before the fault.
+// counters when it crashes, so the run asks for them just before the fault. That delays the fault by one request for
+// each message so far, and misses the last milliseconds of the process and the handover of a node that leaves.
 type archive struct {
 	mu       sync.Mutex
 	accepted []wire.PostReply // the messages that their origins have accepted so far

@@ -34,6 +34,9 @@ type Config struct {
 	Subscribers []int  // the IDs of the nodes that subscribe to Topic, ascending; nil means all
 
 	// Among limits the metrics to the nodes with these IDs, ascending; nil means all. It does not change the run.
+	// Deliveries count if they occur at these nodes, packets if these nodes send them, and suspicions and deaths if
+	// they are about these nodes. The metrics accepted, events and end_time still describe all nodes, as do those of
+	// the shared state and, except for degree, those of the graph.
 	Among []int
 	// Affected lists the nodes that the faults name, ascending. The other nodes count as healthy.
 	Affected []int

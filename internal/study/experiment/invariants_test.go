@@ -19,7 +19,8 @@ import (
 	"gossip/internal/test/property"
 )
 
-// TestInvariants checks the section "What always holds" of doc/reference/simulator.md on random settings and faults.
+// TestInvariants checks the relations that hold between the metrics of every run, and what each end reason of
+// doc/spec/file-formats.md implies, on random settings and faults.
 func TestInvariants(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {

@@ -99,7 +99,7 @@ func (s *Setup) drawMessages(n int, seed uint64) []runspec.Message {
 //
 // After n runs at most, all nodes have had equally many turns. Fewer runs must not take only the first nodes, which are
 // hubs in many graphs. So each run advances by about the golden ratio of the nodes, which spreads any number of runs
-// evenly.
+// evenly. The origin thus depends on the number of the run, and the seed of a later run does not repeat it on its own.
 func firstTurn(run, messages, n int) int {
 	blockSize := gcd(messages, n)
 	blocks := n / blockSize
