@@ -36,27 +36,20 @@ The same experiment runs once on a temporary network of real processes, and 100 
 random-regular by default; gossip help topologies lists the others.
 
 [details]
-The default topology gives each node up to 3 peers, or more if the protocol is designed for more. gossip help
-simulate-metrics defines the metrics.
-
 A deterministic metric, one that depends only on the graph and the protocol, must be equal on both sides. If
 it is not, it is marked DIFFERENT and the exit code is 3. Every other metric is marked as inside or outside
-the range that covers 95% of the simulated runs.
+the range that covers 95% of the simulated runs. gossip help simulate-metrics defines the metrics.
 
 The network flags apply to both sides. Without any latency, the simulator uses
 the latency measured on the real network. Real messages then take longer than simulated ones, because many nodes
 share a few CPU cores.
 
-With --fault or --subscribers, the same nodes misbehave or subscribe on both sides. The honest subscribers take turns
-publishing the messages, and the metrics count only these nodes.
-
-With --compress, bytes are not deterministic: the size of a frame depends on the times of its messages, which
-differ between the two sides. Real times also include the time to compress.
+With --fault or --subscribers, the same nodes misbehave or subscribe on both sides, and the metrics count only the
+honest subscribers.
 
 With --membership, the node degrees are compared as well. If every node knows all members, as with swim, an
-eighth of the nodes are killed at the end to compare failure detection times.
-
-With --protocol learning, both sides learn for 10 cycles, and the test errors are compared.
+eighth of the nodes are killed at the end to compare failure detection times. With --protocol learning, the test
+errors after 10 cycles are compared.
 
 ` + exitStatus(exitGoal, exitTimedOut, exitInconclusive),
 		Example: `  gossip compare

@@ -23,8 +23,7 @@ simulate, including lists and ranges. Without -n or a scenario file, it starts 1
 network and stops it afterwards.
 
 gossip run FILE is short for gossip run --scenario FILE; see gossip help scenarios. If the file sets neither num-nodes
-nor a preset, the command starts 1000 nodes, as gossip simulate does. An argument that names both a file and a
-topology means the file.
+nor a preset, the command starts 1000 nodes, as gossip simulate does.
 
 The default latency is 5ms..20ms, as in the simulator. When many nodes share a few CPU cores, the measured times are
 meaningful only if the latency outweighs the CPU time. As in the simulator, a node does not leave a spare copy of a
@@ -32,27 +31,20 @@ new message with a peer.
 
 HOW A RUN ENDS
 
-If every node knows all members, as with --membership swim, a run waits until all nodes have declared the crashed ones
-dead. A run of --protocol learning lasts for 100 cycles, unless you give --until. With --param interval=100ms, these
-cycles take 10 seconds.
+A run ends when the network is quiet, and normally at most 30 seconds after the last fault. If every node knows all
+members, as with --membership swim, it waits until all nodes have declared the crashed ones dead. A run of --protocol
+learning lasts for 100 cycles. --until sets another limit.
 
 A run does not count if a node exits or is suspended without a --fault, or if the machine freezes for 3 seconds. The
-command then reports the finished runs, and fails with the cause.
+command then reports the finished runs, and fails with the cause. Shorter freezes count as latency.
 
 DIFFERENCES FROM THE SIMULATOR
 
-Flags of gossip simulate that are not listed below are refused. Aggregation protocols cannot be combined with --fault.
+The metrics have the same definitions, but real nodes cannot measure all of them. If you ask for such a metric, or for
+a flag of gossip simulate that is not listed below, the command says why it is not available.
 
-The metrics have the same definitions, but real nodes cannot measure all of them. If --metrics names such a metric, a
-note says so. With --per, naming one is an error, and the default columns and --metrics all leave it out.
-
---per time gets its values in two ways:
-
-  - Coverage and residue are exact, because nodes record when they get a
-    message. They are refused if nodes crash or restart during the run.
-  - Estimates, test errors, view_accuracy, traffic and the metrics of protocols
-    come from polling the nodes. Rows are then at least 100ms apart, or one
-    cycle for learning. A row has no value if the nodes answered too slowly.
+With --per time, coverage and residue are exact, because nodes record when they get a message. The other metrics come
+from polling the nodes. Their rows are at least 100ms apart, and a row has no value if the nodes answered too slowly.
 
 ` + exitStatus(exitTimedOut, exitInconclusive, exitBusy),
 		Example: `  gossip run circular -n 8 --protocol flood,dedup

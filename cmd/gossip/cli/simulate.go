@@ -33,46 +33,27 @@ To compare values of a setting, give it a list (100,1000) or a range (1..5, or 0
 simulates rounds, as most papers do. -o prints the results as json, csv, latex or markdown.
 
 [details]
-The simulator runs the same protocol code as real nodes, in virtual time.
-
-The default topology gives each node up to 3 peers, or more if the protocol is designed for more. With --synchronous,
-the default is the complete graph (full). --preset NAME chooses the topology, protocol and parameters of a real
-system; see gossip presets.
+The simulator runs the same protocol code as real nodes, in virtual time. The default topology gives each node up to 3
+peers, or more if the protocol is designed for more. With --synchronous, the default is the complete graph (full).
 
 SWEEPS
 
 A command with lists or ranges is a sweep. Each combination of values is called a point, and gets one row in the table
-or one point in the --plot.
+or one point in the --plot. You can sweep TOPOLOGY, PARAM, each number in a --fault, and most flags that describe the
+network or its workload; see gossip help scenarios.
 
-You can sweep TOPOLOGY, PARAM, each number in a --fault, and the topology, protocol, network and workload flags that
-take a value. The exceptions are --write, --values, --label, --zone-sizes, and the flags that name a file or say how
-to read it. gossip help scenarios has more on sweeps and on scenario files.
-
---baseline adds a table of differences. This command shows how dedup differs from flood at each loss rate:
+--baseline adds a table of the differences between runs with the same seed. This command shows how dedup differs from
+flood at each loss rate:
 
   gossip simulate --protocol flood,dedup --loss 0,10% --baseline protocol=flood
 
-The differences are taken between runs with the same seed. One that is not significant is marked n.s.
-
 RESULTS
 
-gossip help simulate-metrics defines the metrics. Without --metrics, the table has those that fit what you simulate:
+gossip help simulate-metrics defines the metrics. Without --metrics, the table has those that fit what you simulate.
+--metrics all shows every metric, every parameter and the deliveries at each hop.
 
-  messages                   coverage and delivery times
-  a membership with a crash  detection times and false positives
-  writes                     agreement on the shared state
-  aggregation                the estimate and its convergence
-
-A sweep shows as many of these as fit 80 columns. --metrics all shows every metric, every parameter and the deliveries
-at each hop.
-
-A letter after a value refers to a footnote below the table. Text output has only the two most important notes on a
-simulation; JSON has all of them.
-
---per prints one row for each time, message, node or run, and --metrics or --metric chooses the columns. The row of a
-time or a message has the means over all runs. With --per time, traffic is shown as a rate. If the table would be
-long, text output shows only some of the times or messages, or the distribution over the nodes or runs. JSON and CSV
-have all rows.
+--per prints one row for each time, message, node or run. Text output shortens a long table, and has only the two most
+important notes. -o json and -o csv print all rows and notes.
 
 MEASURING SOME NODES
 

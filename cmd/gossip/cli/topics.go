@@ -196,18 +196,12 @@ protocol or a fault, and some names:
 A range of latencies is a sweep only with a step, as in 10ms..50ms:10ms. Without a step, 5ms..20ms is one uniform
 distribution.
 
+In a list, a number without a unit counts as a fraction, or as bytes. If the list would then not be valid and
+ascending, the number takes the unit of the last value: 10,20,50ms means 10ms,20ms,50ms, and 0,1,5% means
+0%,1%,5%.
+
 The column of a number in a fault is named after the fault. For example, --fault 'crash 0..50%:10% at 1s,2s' gives
 the columns crash_fraction and crash_start.
-
-UNITS IN LISTS
-
-A number without a unit normally counts as a fraction, or as bytes. It takes the unit of the last value if the list
-is valid and ascending only with that unit:
-
-  10,20,50ms  means 10ms,20ms,50ms
-  0,1,5%      means 0%,1%,5%
-  1,10,100KB  means 1 byte, 10 bytes and 100KB, because that ascends too;
-              a warning suggests 1KB,10KB,100KB
 
 SCENARIO FILES
 
@@ -225,12 +219,10 @@ holds the protocol parameters and must come last:
   [params]
   k = "1..5"
 
-start-network, compare and judge take --scenario too, if each key has only one value. A note names the keys that
-they do not use.
+start-network, compare and judge take --scenario too, if each key has only one value.
 
-The path of an input file, as in topology = "file my net.txt" or in "values", is relative to the scenario file. If
-no file is there, it is relative to the working directory. The output files of "plot" and "trace" are always
-relative to the working directory.
+An input file, as in topology = "file my net.txt", is looked for beside the scenario file, and then in the working
+directory. The paths of output files are relative to the working directory.
 
 The output of simulate -o json is a scenario file too: --scenario results.json repeats its runs, and refuses an
 input file that has changed.
