@@ -69,20 +69,24 @@ func exitCodes() []exitCode {
 	}
 }
 
-// exitStatus returns the EXIT STATUS section of a command's help. It lists the codes that all commands have, and the
-// given extra codes.
-func exitStatus(extra ...int) string { return exitStatusWith(nil, extra...) }
+// exitStatus returns the EXIT STATUS section of a command's help. It lists the given codes, which are special to the
+// command, and points to the help topic for the others.
+func exitStatus(special ...int) string { return exitStatusWith(nil, special...) }
 
-// exitStatusWith is like exitStatus, but ownTexts replaces the general descriptions of some codes.
-func exitStatusWith(ownTexts map[int]string, extra ...int) string {
-	codes := append([]int{exitDone, exitFailed, exitUsage, exitInterrupted}, extra...)
-	section := "EXIT STATUS"
+// exitStatusWith is like exitStatus, but also lists the codes in ownTexts, with these texts as their descriptions.
+func exitStatusWith(ownTexts map[int]string, special ...int) string {
+	rows := ""
 	for _, c := range exitCodes() {
-		if slices.Contains(codes, c.Code) {
-			section += fmt.Sprintf("\n  %3d  %s", c.Code, cmp.Or(ownTexts[c.Code], c.Text))
+		ownText := ownTexts[c.Code]
+		if ownText != "" || slices.Contains(special, c.Code) {
+			rows += fmt.Sprintf("  %3d  %s\n", c.Code, cmp.Or(ownText, c.Text))
 		}
 	}
-	return section
+
+	if rows != "" {
+		rows += "\n"
+	}
+	return "EXIT STATUS\n" + rows + "For the codes that all commands have, see gossip help exit-codes."
 }
 
 // errorReport is an error as users see it. Its JSON form must not change.

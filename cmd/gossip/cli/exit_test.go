@@ -104,10 +104,12 @@ func TestAsksForJSON(t *testing.T) {
 	}
 }
 
-func TestExitStatusNamesTheCodes(t *testing.T) {
+func TestExitStatusListsOnlyTheSpecialCodes(t *testing.T) {
 	t.Parallel()
-	text := exitStatus(exitNotRunning)
-	assert.Contains(t, text, "\n   10  the network is not running\n")
-	assert.Contains(t, text, "\n  130  interrupted by Ctrl-C (SIGINT), SIGTERM or SIGHUP")
-	assert.NotContains(t, text, "12 ")
+	const others = "For the codes that all commands have, see gossip help exit-codes."
+
+	assert.Equal(t, "EXIT STATUS\n"+others, exitStatus())
+	assert.Equal(t, "EXIT STATUS\n   10  the network is not running\n\n"+others, exitStatus(exitNotRunning))
+	assert.Equal(t, "EXIT STATUS\n    1  the program exited\n    4  timeout\n\n"+others,
+		exitStatusWith(map[int]string{exitFailed: "the program exited"}, exitTimedOut))
 }
