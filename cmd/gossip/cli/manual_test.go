@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,10 +42,11 @@ func readDocs(t *testing.T) map[string]string {
 
 func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	t.Parallel()
-	firstScreen, _, _ := strings.Cut(readProjectFile(t, "README.md"), "\n## ")
-	assert.Contains(t, firstScreen, "make install")
-	assert.Contains(t, firstScreen, "make demo")
-	assert.Contains(t, firstScreen, "make test")
+	firstScreen, rest, _ := strings.Cut(readProjectFile(t, "README.md"), "\n## ")
+	commands := regexp.MustCompile(`(?m)^make \w+`).FindAllString(firstScreen, -1)
+	assert.Equal(t, []string{"make demo", "make test"}, commands)
+	assert.True(t, strings.HasPrefix(rest, "Install\n\n```sh\nmake install "), "installing comes next")
+
 	assert.Contains(t, strings.Split(readProjectFile(t, ".ci/run"), "\n"), "make ci")
 	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
 }
@@ -90,6 +94,42 @@ func TestManualLinks(t *testing.T) {
 			row := "](" + strings.TrimPrefix(name, "doc/") + ") |"
 			assert.True(t, strings.Contains(docs["doc/README.md"], row), "doc/README.md lacks %s", name)
 		}
+	}
+}
+
+// The help, the messages and the comments of the program name pages of the manual.
+func TestTheSourceNamesPagesThatExist(t *testing.T) {
+	t.Parallel()
+	docs := readDocs(t)
+	pageName := regexp.MustCompile(`\bdoc/[\w/-]+\.md`)
+
+	var named []string
+	for _, dir := range []string{"cmd", "internal", "protocol", "topology"} {
+		err := filepath.WalkDir(inProject(dir), func(file string, _ fs.DirEntry, err error) error {
+			isSource := filepath.Ext(file) == ".go" && !strings.HasSuffix(file, "_test.go")
+			if err != nil || !isSource {
+				return err
+			}
+
+			source, err := os.ReadFile(file)
+			named = append(named, pageName.FindAllString(string(source), -1)...)
+			return err
+		})
+		require.NoError(t, err)
+	}
+
+	require.NotEmpty(t, named)
+	assert.Subset(t, slices.Collect(maps.Keys(docs)), named)
+}
+
+func TestTheArchitectureNamesFilesThatExist(t *testing.T) {
+	t.Parallel()
+	fullPath := regexp.MustCompile("`((?:cmd|internal|topology)/[\\w/]+\\.go)`")
+	files := fullPath.FindAllStringSubmatch(readProjectFile(t, "doc/dev/architecture.md"), -1)
+
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		assert.FileExists(t, inProject(file[1]))
 	}
 }
 
