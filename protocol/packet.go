@@ -21,6 +21,8 @@ type Kind struct {
 	// must be one line of UTF-8. If the type has a method "Validate() error", real nodes refuse a body for which that
 	// method returns an error.
 	//
+	// A simulation encodes the JSON body of each packet to count its bytes, so Notices are faster.
+	//
 	// The fault corrupt never changes a body, and the fault drop withholds it only if the Role is Announcement.
 	Body any
 

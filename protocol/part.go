@@ -12,6 +12,9 @@ import "gossip/internal/base/private"
 // The fault drop withholds parts, and the fault corrupt turns each into a part of the forged text. Parts of different
 // texts never mix, but a protocol cannot tell them apart. A signature is checked only when the message is rebuilt. So
 // even with --signed, a protocol that keeps one part for each index may keep a forged one, and discard the genuine one.
+//
+// Journals and reconciliations use whole messages, so a node that has restarted has no parts. Of real nodes,
+// get-messages, trace and the web UI show only the path of the part that completed a message.
 type Part interface {
 	// Key identifies the message.
 	Key() Key

@@ -6,6 +6,9 @@ import "time"
 //
 // The names of a protocol and of its parameters, kinds and metrics begin with a lower-case letter, and continue with
 // lower-case letters, digits, "_" and "-".
+//
+// A protocol or a metric replaces a built-in one of the same name. Avoid names of parameters and metrics that begin
+// like those of a membership, such as swim_interval: a protocol cannot run over a membership with which it shares one.
 type Protocol struct {
 	Name    string // the name that users pass to --protocol
 	Summary string // one line for the help, in lower case
