@@ -2,7 +2,7 @@ package judge
 
 import "time"
 
-// The limits of a run. doc/reference/limits.md lists them.
+// The limits of a run. doc/reference/limits.md lists the main ones.
 const (
 	// MaxNodes is the largest number of nodes.
 	MaxNodes = 1000

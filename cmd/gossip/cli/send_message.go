@@ -33,7 +33,8 @@ With --relays R, each node may forward the message R times to each peer, so it a
 This applies to flood, the default protocol.
 
 If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. If a line cannot be sent,
-the other lines are still sent, and the exit code is 1. No line is lost or repeated if you restart NODE meanwhile.
+the other lines are still sent, and the exit code is 1. No line is lost or repeated if restart-node
+restarts NODE meanwhile.
 
 With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts only them;
 see gossip help subscribe.

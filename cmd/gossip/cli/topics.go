@@ -34,8 +34,8 @@ it. Wherever a command takes a node, you can write:
   name:17            the node that the file calls 17, which may have another ID
   name:all           the node that the file calls all, which is also a keyword
 
-In a list, a fault or a write, put a name in double or single quotes if it contains |, -> or a keyword such as
-at. Within quotes, a backslash escapes a quote or a backslash. A range of two names, such as name:0..name:9,
+In a list, a fault or a write, put a name in double or single quotes if it contains a semicolon, |, -> or a keyword
+such as at. Within quotes, a backslash escapes a quote or a backslash. A range of two names, such as name:0..name:9,
 has all IDs from that of the first to that of the second.
 
   gossip send-message Berlin hello
@@ -43,9 +43,7 @@ has all IDs from that of the first to that of the second.
   gossip fault 'cut "New York" -> all'
   gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
 
-The words hubs and random select nodes only after a number, as in 'crash 5 hubs'. Names take precedence over these
-words: if a node is called "5 hubs", that fault crashes this node. Likewise, --from hubs means the node called
-"hubs", if there is one.
+A name takes precedence over the words hubs and random: --from hubs means the node called "hubs", if there is one.
 
 If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running
 network.`, nil)
