@@ -25,7 +25,8 @@ import (
 type judgeOptions struct {
 	judge.Config
 	network    networkArgs
-	firstValue int // the value of --first-value; Config.FirstValue is an int64
+	firstValue int  // the value of --first-value; Config.FirstValue is an int64
+	usesBin    bool // the command takes the program from --bin, and only its arguments after --
 
 	logs  string // the directory of --logs
 	trace string // the file of --trace

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/judge"
@@ -67,7 +68,7 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config,
 	}
 	group, err := program.Open(command)
 	if err != nil {
-		return nil, err
+		return nil, o.adaptProgramHint(err)
 	}
 	defer func() {
 		if err := group.Close(); err != nil {
@@ -86,7 +87,22 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config,
 	cfg.CPUWait = group.CPUWait
 	cfg.Observe = observe
 	result, err := judge.Run(ctx, cfg)
+	err = o.adaptProgramHint(err)
 	return result, explainShadowed(err, cfg.Program[0])
+}
+
+// suggestedProgram matches the program in a hint of package program, such as "write: -- python3 node.py".
+var suggestedProgram = lazyre.New(`: -- (\S+) `)
+
+// adaptProgramHint rewrites a suggested "-- python3 node.py" as "--bin python3 -- node.py", if the command needs that.
+func (o *judgeOptions) adaptProgramHint(err error) error {
+	hint := problem.HintOf(err)
+	if !o.usesBin || !suggestedProgram().MatchString(hint) {
+		return err
+	}
+
+	hint = suggestedProgram().ReplaceAllString(hint, ": --bin $1 -- ")
+	return problem.WithHint(err, hint)
 }
 
 // observer returns a function that logs each message to file, which may be nil, and passes the selected messages to

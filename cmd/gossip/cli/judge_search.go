@@ -100,7 +100,7 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 	// Check the program and the log directory at once, so that the search does not fail after minutes.
 	group, err := program.Open(program.Command{Args: o.Program, LogDir: o.logs})
 	if err != nil {
-		return s, err
+		return s, o.adaptProgramHint(err)
 	}
 	return s, group.Close()
 }

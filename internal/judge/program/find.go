@@ -14,7 +14,7 @@ import (
 	"gossip/internal/base/text"
 )
 
-const exampleHint = "name the program after --, as in: -- python3 node.py"
+const exampleHint = "name the program, as in: -- python3 node.py"
 
 // findProgram returns the path of the program of a command line, or says why it cannot be run.
 func findProgram(args []string) (string, error) {

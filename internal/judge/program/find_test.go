@@ -58,7 +58,7 @@ func TestMistakesAreExplained(t *testing.T) {
 		{"./my node", "is not executable", "run chmod +x './my node'"},
 		{"./src", "is a directory", "go build"},
 		{"empty dir", "is a directory", "name the executable file in it"},
-		{"./pipe", "is not a regular file", "name the program after --"},
+		{"./pipe", "is not a regular file", "name the program, as in: -- python3"},
 		{"python3 node.py", "a whole command line", "leave out the quotes: -- python3 node.py"},
 		{"./node.py -v", "a whole command line", "leave out the quotes: -- ./node.py -v"},
 		{"--rate", "is not found in PATH", "flags of gossip before --"},
