@@ -133,7 +133,13 @@ func (o *maelstromOptions) useOwnTopology(c *cli, cfg *maelstrom.Config, args []
 }
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
-	if info, _ := catalog.LookupProtocol(o.network.Text("protocol")); !info.SpreadsMessages() {
+	name := o.network.Text("protocol")
+	info, lookupErr := catalog.LookupProtocol(name)
+	if lookupErr != nil && isMembership(name) {
+		return nil, problem.Usagef("%s is a membership, and not a protocol that spreads messages", name).
+			WithHint("gossip maelstrom supports no membership; choose another protocol, or omit --protocol")
+	}
+	if !info.SpreadsMessages() {
 		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Task.Work).
 			WithHint("choose another protocol, or omit --protocol")
 	}
@@ -142,6 +148,12 @@ func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 		o.network.Params = append(o.network.Params, param.Setting{Name: "linger", Value: maelstromLinger})
 	}
 	return o.network.Protocol()
+}
+
+// isMembership reports whether the catalog has a membership with this name.
+func isMembership(name string) bool {
+	_, err := catalog.LookupMembership(name)
+	return err == nil
 }
 
 // maelstromGraph returns the graph for a test with n nodes.
