@@ -205,3 +205,20 @@ func TestQuietKeepsWarningsAndIgnoredSettings(t *testing.T) {
 	})
 	assert.Equal(t, "warning: b\nnote: c\n", stderr)
 }
+
+func TestScoringWithOneMessageHasANote(t *testing.T) {
+	t.Parallel()
+	for line, wantsNote := range map[string]bool{
+		"--param scoring=true":                        true,
+		"--param scoring=true --settle 60s":           true,
+		"--param scoring=true --messages 20 --rate 2": false,
+		"--param scoring=false":                       false,
+	} {
+		s := newTestStreams(nil)
+		args := strings.Fields("simulate -n 30 --protocol gossipsub --runs 1 --seed 1 " + line)
+		require.Zero(t, runProgram(args, s.streams), line)
+
+		hasNote := strings.Contains(s.stdout.String(), "gossipsub, scoring needs a stream of messages")
+		assert.Equal(t, wantsNote, hasNote, line)
+	}
+}

@@ -10,6 +10,9 @@ type Workload struct {
 	Size     int           // the size of each text, in bytes
 	Gap      time.Duration // the mean time between two messages
 
+	// HasOneMessage says that the whole run has one message. Messages is also 1 if several messages never overlap.
+	HasOneMessage bool
+
 	Settle *time.Duration // the warm-up time that the user has chosen; nil means the default
 
 	Upload    int64 // the upload rate of the slowest node, in bytes per second; 0 means unlimited

@@ -30,6 +30,10 @@ const (
 )
 
 func gossipsubNotes(v protocol.Values, w gossip.Workload) (notes []string) {
+	if v.Bool("scoring") && w.HasOneMessage {
+		notes = append(notes, "scoring needs a stream of messages, by default about 2 per second; with a single "+
+			"message, it has no effect, or makes honest nodes prune each other if the run is long")
+	}
 	if w.Backlog(secondsPerCopy(v, w)) > libraryQueue {
 		notes = append(notes, fmt.Sprintf("this load can queue more than %d messages for a peer; %s drops the "+
 			"excess, and the model does not, so real coverage can be lower", libraryQueue, library))

@@ -99,6 +99,7 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 		Messages:      messages,
 		Size:          s.Load.Size,
 		Gap:           time.Duration(s.Load.Interval),
+		HasOneMessage: s.Load.Count == 1,
 		Settle:        s.Settle,
 		Upload:        s.Upload.Slowest(),
 		Bandwidth:     s.Links.Bandwidth,
