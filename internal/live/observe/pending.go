@@ -22,7 +22,6 @@ type Surveyor interface {
 // wire.Status.Pending). It also returns if the network cannot be queried, or if ctx ends.
 func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
 	const interval = time.Second // long, because each poll adds to the CPU time that gossip bench reports
-	isPending := func(node cluster.NodeInfo) bool { return node.Status.Pending }
 
 	calmSince := time.Now()
 	for time.Since(calmSince) < calm && wait.Sleep(ctx, interval) {
@@ -35,3 +34,5 @@ func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration)
 		}
 	}
 }
+
+func isPending(node cluster.NodeInfo) bool { return node.Status.Pending }

@@ -53,6 +53,7 @@ func (w *Waiter) timeoutError(ctx context.Context, s *Spread, t *tally, wanted w
 		faultsHint(rec.Faults, record.Fault.Blocks),
 		pathHint,
 		w.topicHint(rec, wanted.Origin),
+		w.pendingHint(ctx, rec.ProtocolInfo()),
 		missedHint(rec.ProtocolInfo(), several),
 	)
 
@@ -83,6 +84,25 @@ func faultsHint(faults []record.Fault, isCause func(record.Fault) bool) string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// pendingHint says that the user's timeout was too short for the timers of the protocol. It returns "" if no node has
+// messages pending.
+func (w *Waiter) pendingHint(ctx context.Context, protocol gossip.ProtocolInfo) string {
+	if !protocol.Waits || w.awaitsTimers {
+		return ""
+	}
+
+	network, err := w.network.Reload() // Network.Nodes modifies its receiver
+	if err != nil {
+		return ""
+	}
+	nodes, err := network.Nodes(ctx)
+	if err != nil || !slices.ContainsFunc(nodes, isPending) {
+		return ""
+	}
+	return fmt.Sprintf("nodes still wait for a timer of protocol %s before they pass messages on; "+
+		"omit --timeout to wait for these timers", protocol.Name)
 }
 
 // missedHint says what happens to messages that did not reach enough nodes in time. several is true if the wait was for
