@@ -3,15 +3,18 @@ package cli
 import (
 	"bufio"
 	"cmp"
+	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/files/textfile"
 )
 
 // fileNoun describes the value of a file flag in error messages.
@@ -55,6 +58,24 @@ func (c *cli) saveAndName(what, path string, write func(io.Writer) error) error 
 	}
 	c.noteWritten(what, path)
 	return nil
+}
+
+// saveTrace is saveAndName for a trace. It compresses the trace if path ends with .gz.
+func (c *cli) saveTrace(path string, write func(io.Writer) error) error {
+	return c.saveAndName("the trace", path, func(out io.Writer) error {
+		if strings.EqualFold(filepath.Ext(path), textfile.GzipSuffix) {
+			return writeGzip(out, write)
+		}
+		return write(out)
+	})
+}
+
+// writeGzip calls write with a writer that compresses to out.
+func writeGzip(out io.Writer, write func(io.Writer) error) error {
+	compressed := gzip.NewWriter(out)
+	writeErr := write(compressed)
+	closeErr := compressed.Close()
+	return cmp.Or(writeErr, closeErr)
 }
 
 // noteWritten names a file that the command has written beside its result.

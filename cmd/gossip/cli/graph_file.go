@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"compress/gzip"
 	"fmt"
 	"io"
 	"slices"
@@ -56,15 +55,14 @@ func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Opti
 	if f.path == "" {
 		return nil
 	}
+
+	export := func(w io.Writer) error { return topology.Write(w, graph, f.export, exportOptions(rec)) }
 	return saveFile(f.path, backup{what: "the graph", warn: o.Warn}, func(w io.Writer) error {
 		switch {
 		case f.gzipped:
-			compressed := gzip.NewWriter(w)
-			writeErr := topology.Write(compressed, graph, f.export, exportOptions(rec))
-			closeErr := compressed.Close()
-			return cmp.Or(writeErr, closeErr)
+			return writeGzip(w, export)
 		case f.export != "":
-			return topology.Write(w, graph, f.export, exportOptions(rec))
+			return export(w)
 		}
 		return render.Draw(w, graph, f.render, drawingOptions(rec, graph, o))
 	})

@@ -83,7 +83,7 @@ func (o *judgeOptions) showTrace(ctx context.Context, c *cli, result *judge.Resu
 	}
 
 	if o.trace != "" {
-		if err := c.saveAndName("the trace", o.trace, result.WriteTrace); err != nil {
+		if err := c.saveTrace(o.trace, result.WriteTrace); err != nil {
 			return fmt.Errorf("write the trace: %w", err)
 		}
 	}

@@ -46,7 +46,8 @@ func newReplayCommand(c *cli) *cobra.Command {
 		Long: `
 Replay a trace file written by gossip simulate --trace or gossip judge --trace. On a terminal, the trace opens
 in the web UI. With --plain, or if standard output is not a terminal, the command prints one line per event
-and a summary. With -o json, it prints the lines of the trace file unchanged.
+and a summary. With -o json, it prints the lines of the trace file unchanged. The file may be compressed with
+gzip, as --trace does if its name ends with .gz.
 
 --from, --until and --node select the events to print, and imply --plain. The summary covers all events up to --until.
 

@@ -104,7 +104,7 @@ func (o *simulateOptions) writeTrace(ctx context.Context, c *cli, d *experiment.
 		return err
 	}
 
-	err = c.saveAndName("the trace", o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
+	err = c.saveTrace(o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
 	if err == nil {
 		return nil
 	}

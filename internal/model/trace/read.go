@@ -97,10 +97,15 @@ type Reader struct {
 // million nodes takes half of this length.
 const maxTraceLine = 16 << 20
 
-// NewReader returns a Reader that has read the header. If another program has converted the text encoding or the line
-// ends of the trace, the Reader undoes the conversion, so that the hashes still match.
+// NewReader returns a Reader that has read the header. The trace may be compressed with gzip. If another program has
+// converted its text encoding or its line ends, the Reader undoes the conversion, so that the hashes still match.
 func NewReader(in io.Reader) (*Reader, error) {
-	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
+	content, err := textfile.Decompress(in)
+	if err != nil {
+		return nil, fmt.Errorf("read the trace: %w", err)
+	}
+
+	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(content)), recordsHash: sha256.New()}
 	r.lines.Buffer(make([]byte, traceBuffer), maxTraceLine)
 	r.lines.Split(withLineEnds)
 
