@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -176,6 +177,42 @@ func TestNoChoiceOfLogsBlamesAHealthyMember(t *testing.T) {
 }
 
 // A loss is fitted only to the culprit's counts in a small pool. This test compares the counts of the whole pool.
+// withoutInfo returns copies of some logs, as agents with the level WARN would have written them.
+func withoutInfo(t *testing.T, files []string) (copies []string) {
+	belowWarning := regexp.MustCompile(`(?im)^.*(\[(info|debug) ?\]|level"?[=:]"?(info|debug)).*\n`)
+	dir := t.TempDir()
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		require.NoError(t, err)
+
+		path := filepath.Join(dir, filepath.Base(file))
+		require.NoError(t, os.WriteFile(path, belowWarning.ReplaceAll(content, nil), 0o600))
+		copies = append(copies, path)
+	}
+	return copies
+}
+
+// At the level WARN, logs lack the failed probes, but have those that TCP has answered.
+func TestLogsWithOnlyWarningsDoNotTurnLossIntoAClosedPort(t *testing.T) {
+	t.Parallel()
+	for _, set := range []string{
+		"loss-both", "loss-in", "loss-out", "one-peer", "rack", "stall", "serf-loss", "uniform", "uniform-heavy",
+	} {
+		files, culprits := logsOf(t, set)
+		r := diagnoseFiles(t, withoutInfo(t, files))
+
+		assert.False(t, r.has(ShowsWrongSetup), set)
+		assert.Subset(t, culprits, namesOf(r.Culprits), set)
+		assert.Contains(t, strings.Join(r.Notes, " "), "has the level INFO or below", set)
+	}
+
+	for _, set := range []string{"no-udp", "setup/serf-udp-all"} {
+		files, err := filepath.Glob(filepath.Join("testdata", set, "*.log"))
+		require.NoError(t, err)
+		assert.True(t, diagnoseFiles(t, withoutInfo(t, files)).has(ShowsWrongSetup), set)
+	}
+}
+
 func TestDraftsGiveAboutTheCountsOfTheLogs(t *testing.T) {
 	t.Parallel()
 	checkDrafts(t, "crash", "loss-in", "stall", "partition")

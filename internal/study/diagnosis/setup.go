@@ -10,7 +10,9 @@ import (
 
 // This file decides whether a wrong setup has caused an incident.
 
-// lacksUDP reports whether TCP has answered so many of the failed probes that packet loss cannot be the cause.
+// lacksUDP reports whether TCP has answered so many of all accusations that packet loss cannot be the cause. Hearsay
+// counts among all, because a probe that TCP has answered causes no suspicion. In logs at the level WARN, it is the
+// only sign of the other failed probes.
 func lacksUDP(onlyTCP, all int) bool { return onlyTCP >= 3 && float64(onlyTCP) >= 0.9*float64(all) }
 
 // withSetup replaces a finding if a wrong setup explains the incident, and remembers that cause for the warnings.
@@ -86,20 +88,17 @@ func (p *pool) hasMoved(c clue) bool {
 // that this happened only now and then, UDP is not blocked.
 func (e *evidence) isUDPBlocked() bool {
 	isOccasional := e.isSmall() && e.hasEnoughLogs()
-	return lacksUDP(countOnlyTCP(e.accusations)) && !isOccasional
+	return lacksUDP(countOnlyTCP(e.accusations), len(e.accusations)) && !isOccasional
 }
 
-// countOnlyTCP counts the accusations that TCP has answered, and all that are no hearsay.
-func countOnlyTCP(accusations []accusation) (onlyTCP, all int) {
+// countOnlyTCP counts the accusations that TCP has answered.
+func countOnlyTCP(accusations []accusation) (count int) {
 	for _, a := range accusations {
 		if a.isOnlyTCP {
-			onlyTCP++
-		}
-		if !a.isHearsay {
-			all++
+			count++
 		}
 	}
-	return onlyTCP, all
+	return count
 }
 
 // unreachable returns the members that run, but that the others cannot reach at their addresses.
@@ -130,8 +129,7 @@ func (e *evidence) isOnlyOutbound(member id) bool {
 		}
 	}
 
-	answered, _ := countOnlyTCP(received)
-	return lacksUDP(countOnlyTCP(made)) && len(received) > 0 && answered == 0
+	return lacksUDP(countOnlyTCP(made), len(made)) && len(received) > 0 && countOnlyTCP(received) == 0
 }
 
 // failsInOtherNetwork reports whether a member has an address outside a network, was declared failed as soon as it had

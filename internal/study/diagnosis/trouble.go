@@ -15,11 +15,11 @@ type trouble struct {
 	isClear bool          // the member stands out clearly; see clearChance
 	span    agentlog.Span // the time of its accusations and widely known deaths
 
-	against   []time.Duration // the times of the accusations against the member
-	accusers  set
-	accuses   int // the accusations that the member has made, unless it had just woken up
-	onlyTCP   int // the accusations at either end that TCP has answered
-	witnessed int // the accusations at either end that are no hearsay
+	against     []time.Duration // the times of the accusations against the member
+	accusers    set
+	accuses     int // the accusations that the member has made, unless it had just woken up
+	accusations int // the accusations at either end
+	onlyTCP     int // the accusations at either end that TCP has answered
 
 	// outages are the times in which the member was stalled or down. Each begins at the first accusation, which comes a
 	// few probe intervals late, and ends when the member woke up or started, or never.
@@ -84,9 +84,7 @@ func (e *evidence) count(t *trouble, accusations []accusation) (times []time.Dur
 			t.accuses++
 		}
 
-		if !a.isHearsay {
-			t.witnessed++
-		}
+		t.accusations++
 		if a.isOnlyTCP {
 			t.onlyTCP++
 		}
@@ -115,7 +113,7 @@ func (e *evidence) classify(t *trouble, times []time.Duration, noise float64) {
 	crash, hasCrashed := e.lastingOutage(*t)
 
 	switch {
-	case lacksUDP(t.onlyTCP, t.witnessed):
+	case lacksUDP(t.onlyTCP, t.accusations):
 		t.kind = NoUDP
 	case hasCrashed:
 		t.kind = Crashed
