@@ -59,7 +59,7 @@ const (
 func judgeExitStatus() string {
 	return exitStatusWith(map[int]string{
 		exitDone:   "the run is valid, or the search found no failure",
-		exitFailed: "the program broke the protocol or exited, or the judge itself failed",
+		exitFailed: "the program broke the protocol or exited, or writing the output failed",
 		exitUsage:  "the command line is invalid, or the program cannot be run",
 		exitGoal:   "a run is invalid, or a figure misses its limit",
 		exitBusy:   "the port of --listen is in use",

@@ -190,15 +190,20 @@ func shellWord(word string) string { return text.Printable(text.ShellWord(word))
 // explainStart says why the program at path could not be started for the node with the given name.
 func explainStart(err error, name, path string) error {
 	e := problem.Wrap(err, "start %s", name)
-	// Any step of the start can run out of resources, so the first three cases also match wrapped errors. The other
-	// cases use == to match only a bare errno, which comes from the exec of the program itself.
+
+	// Any step of the start can run out of resources, so the first three cases also match wrapped errors. They say
+	// nothing about the program, so the run is inconclusive. The other cases use == to match only a bare errno, which
+	// comes from the exec of the program itself.
 	switch {
 	case errors.Is(err, unix.EMFILE), errors.Is(err, unix.ENFILE):
+		e.Kind = problem.Inconclusive
 		e.Hint = "each node needs up to 5 open files; use fewer nodes, or raise the limit with ulimit -n"
 	case errors.Is(err, unix.EAGAIN):
+		e.Kind = problem.Inconclusive
 		e.Text += ": the limit on processes is reached"
 		e.Hint = "use fewer nodes, or raise the limit with ulimit -u or in the settings of the container"
 	case errors.Is(err, unix.ENOMEM):
+		e.Kind = problem.Inconclusive
 		e.Hint = "use fewer nodes, or free some memory"
 	case err == unix.ENOEXEC:
 		return explainFormat(path)
