@@ -24,7 +24,7 @@ const (
 
 // needsTLS is the reply to a caller that speaks plain text.
 const needsTLS = `{"error":"this port needs TLS and the key of its network; ` +
-	`on one machine, start the nodes with --open for plain clients such as nc"}` + "\n"
+	`if all nodes are on one machine, plain clients such as nc need start-network --open"}` + "\n"
 
 // Dial opens a TLS connection to a server that has the same key. A nil Key makes a plain TCP connection.
 func (k *Key) Dial(ctx context.Context, addr string) (net.Conn, error) {
