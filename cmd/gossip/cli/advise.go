@@ -95,7 +95,7 @@ func newAdviseCommand(c *cli) *cobra.Command {
 		Use:   "advise [TOPOLOGY [PARAM]]",
 		Short: "Recommend a protocol, or settings for failure detection",
 		Long: adviseHelp +
-			exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
+			exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
   gossip advise --num-nodes 1000 --loss 5% --crash 10% --reliability 0.9999
   gossip advise full --num-nodes 200 --crash 30% --prefer time

@@ -63,7 +63,7 @@ func judgeExitStatus() string {
 		exitUsage:  "the command line is invalid, or the program cannot be run",
 		exitGoal:   "a run is invalid, or a figure misses its limit",
 		exitBusy:   "the port of --listen is in use",
-	}, exitGoal, exitInconclusive, exitBusy)
+	}, exitInconclusive)
 }
 
 func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {

@@ -55,7 +55,7 @@ disagreement is no error.
 ` + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the nodes did not agree in time",
 			exitTimedOut: "timeout: none of the nodes responded",
-		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+		}, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip locate cart:17 cart:18
   gossip locate cart:17 --node 4 --replicas 5 -o json
   gossip locate

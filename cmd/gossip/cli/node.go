@@ -37,7 +37,7 @@ system cannot identify callers, as on macOS.
 
 With --open, the node accepts any caller. GOSSIP_OPEN=1 has the same effect, but only on a loopback address.
 
-` + exitStatusWith(map[int]string{exitBusy: "busy: the port or the node ID is in use"}, exitBusy),
+` + exitStatusWith(map[int]string{exitBusy: "busy: the port or the node ID is in use"}),
 		Example: `  gossip node --id 1 --listen 127.0.0.1:9001 --run lab1 --peer 2=127.0.0.1:9002
   gossip node --id 2 --listen 127.0.0.1:9002 --run lab1 --peer 1=127.0.0.1:9001
   gossip node --id 3 --listen 127.0.0.1:9003 --run lab2 --membership swim

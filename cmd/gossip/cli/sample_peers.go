@@ -45,7 +45,7 @@ With --tag, the node chooses among the live members that it knows and that have 
 You can use this for load balancing, because --by uniform returns every matching member once before it repeats one.
 
 ` + exitStatusWith(map[int]string{exitGoal: "no live member has the tags of --tag"},
-			exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+			exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip sample-peers 4
   gossip sample-peers 4 3 --by tail
   gossip sample-peers 4 --tag service=web --tag healthy`,

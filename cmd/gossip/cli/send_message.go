@@ -59,7 +59,7 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 		Long: sendMessageHelp + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
 			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",
-		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
+		}, exitNotRunning, exitNoSuchNode),
 		Example: `  gossip send-message 1 "Hello World"
   gossip send-message 8 banana --relays 3 --wait
   gossip send-message 1 -- "-5 degrees"

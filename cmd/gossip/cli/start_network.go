@@ -49,7 +49,7 @@ If no network is saved yet, --durable --resume starts a new one, so a system ser
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
 ` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: no network is saved, and none is described"},
-			exitTimedOut, exitNotRunning, exitBusy),
+			exitTimedOut, exitBusy),
 		Example: `  gossip start-network
   gossip start-network power-law -n 32 --plot network.png
   gossip start-network random-regular 5 --latency 20ms --loss 2%
