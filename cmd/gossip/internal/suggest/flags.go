@@ -2,8 +2,6 @@ package suggest
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -71,35 +69,6 @@ func respellFlag(r refusal) (candidates []candidate) {
 		candidates = append(candidates, candidate{Line: r.Rename(i, name)})
 	}
 	return candidates
-}
-
-// redirectOutput corrects a file for the result, as in -o results.csv or --csv results.csv.
-func redirectOutput(r refusal) []candidate {
-	formats := map[string]string{
-		".csv": "csv", ".json": "json", ".tex": "latex", ".md": "markdown", ".txt": "text", ".dot": "dot",
-	}
-	for _, i := range r.blamed() {
-		item := r.Items[i]
-		format := formats[filepath.Ext(item.Value)]
-		namesOutput := slices.Contains([]string{"output", "out", "output-file", "save", "export", format}, item.Name)
-
-		// A file after -o csv is meant for the result too, unless it exists: then it may be an input.
-		_, statErr := os.Stat(item.Value)
-		followsFormat := item.IsArgument() && i > 0 && r.Items[i-1].Name == "output" && statErr != nil
-		if format == "" || (!namesOutput && !followsFormat) {
-			continue
-		}
-
-		path, reason := item.Value, "-o chooses the format, and the shell writes the file"
-		if !slices.Contains(offeredValues(r.Cmd, "output"), format) {
-			reason = r.Cmd.Name() + " cannot print " + format + ", but it prints JSON"
-			format = "json"
-			path = strings.TrimSuffix(path, filepath.Ext(path)) + ".json"
-		}
-		line := r.Remove(i).WithFlag("output", format)
-		return []candidate{{Line: line, reason: reason, suffix: " > " + text.ShellWord(path)}}
-	}
-	return nil
 }
 
 // commandAsFlag corrects a flag of start-network that is a command of its own, as in --ui or --fault 'crash 3'.

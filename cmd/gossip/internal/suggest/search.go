@@ -20,7 +20,7 @@ type candidate struct {
 	cmdline.Line
 	reason  string   // see Suggestion.Reason
 	omitted []string // the flags that the line lacks
-	suffix  string   // a redirection or a second command that follows the line; may be empty
+	suffix  string   // a second command that follows the line; may be empty
 }
 
 // A rule returns the candidates for one kind of mistake, the most likely first.
@@ -34,7 +34,7 @@ func rulesFor(r refusal) []rule {
 
 	if r.unknownFlag() >= 0 {
 		return []rule{
-			addDash, applyTable, redirectOutput,
+			addDash, applyTable,
 			// The flag is the name of something else.
 			valueAsFlag, faultAsFlag, jitterAsFlag, topologyParamAsFlag, paramAsFlag, commandAsFlag,
 			// The flag belongs to another command, or is misspelled.
@@ -44,7 +44,7 @@ func rulesFor(r refusal) []rule {
 
 	return []rule{
 		// The words are grouped wrongly, or the table knows them.
-		addDash, joinCommand, separateProgram, joinToFlag, applyTable, redirectOutput, joinArguments,
+		addDash, joinCommand, separateProgram, joinToFlag, applyTable, joinArguments,
 		// A value is written in another way, or stands in the wrong place.
 		replaceSynonym, respellFault, respellValue,
 		probabilityAsArgument, gridAsArgument, sizeAsArgument, fitTopology, valueAsArgument,

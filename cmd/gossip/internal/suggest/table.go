@@ -160,7 +160,7 @@ func argumentRows() []row {
 		{typed: "plot $FILE --output svg|png|pdf|dot|graphml", meant: "* $FILE"},
 		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE", reason: "plot writes a file"},
 		{typed: "diagnose --logs|--dir|--file $A", meant: "* $A"},
-		{typed: topologyCommands + " --file|--graph|--edges|--graph-file $FILE", meant: "* $FILE"},
+		{typed: topologyCommands + " --file|-f|--graph|--edges|--graph-file $FILE", meant: "* $FILE"},
 	}
 }
 
