@@ -131,12 +131,13 @@ func (r *Reader) Wait() error {
 	return r.fill()
 }
 
-// Rest returns the input that follows the last line, or nothing after an error. Line must not be called afterwards.
-func (r *Reader) Rest() io.Reader {
+// Buffered returns the input that was read after the last line, or nothing after an error. The result is valid until
+// the next call of another method.
+func (r *Reader) Buffered() []byte {
 	if r.err != nil {
-		return bytes.NewReader(nil)
+		return nil
 	}
-	return io.MultiReader(bytes.NewReader(r.buf[r.start:r.end]), r.stream)
+	return r.buf[r.start:r.end]
 }
 
 // Exempt removes the Reader from its budget, so that a link to a peer still works when clients have used up the budget.

@@ -4,8 +4,9 @@ import (
 	"bufio"
 	"errors"
 	"io"
+	"net"
 	"slices"
-	"time"
+	"syscall"
 
 	"gossip/internal/core/wire"
 )
@@ -16,35 +17,55 @@ var errFurtherLines = errors.New("the lines after the first were ignored, becaus
 	"send " + wire.VerbOpen + " as the first line to make several, or use " + wire.VerbPost +
 	" for a text with line breaks")
 
-// furtherLinesWait is how long the node waits for further lines after its reply. nc may send them separately, and TCP
-// may hold them back until the reply arrives. The wait is short, because some clients read until the connection ends.
-const furtherLinesWait = time.Millisecond
-
 // endOneShot completes the reply to the request of a one-shot connection, and hangs up. err is the error of that
-// request, if any. If the client has sent further lines, it gets an error for them too.
+// request, if any. If further lines have arrived, the client gets an error for them too. If they arrive after the
+// reply, endOneShot returns without reading on, so that the connection is closed and the client's next writes fail.
 func (n *Node) endOneShot(c *connection, in *wire.Reader, out *bufio.Writer, err error) {
 	n.acknowledge(c, out)
 	if err != nil {
 		replyError(out, err)
 	}
-	if out.Flush() != nil {
-		return
-	}
-
-	n.expectInput(c, furtherLinesWait)
-	if hasText(in.Rest()) {
+	if hasFurtherLines(c, in) {
 		n.hangUp(c, in, out, errFurtherLines)
 		return
 	}
 
-	if hasLateText := n.hangUp(c, in, out, nil); hasLateText {
+	isAwaitingClose := n.endReplies(c, in, out)
+	if isAwaitingClose && hasText(c.Conn) {
 		n.cfg.Log.Warn("ignored lines of a client", "remote_addr", c.RemoteAddr(), "err", errFurtherLines)
 	}
 }
 
-// hasText reads until it finds a byte other than a blank or a control character, and reports whether it found one.
+// hasFurtherLines reports whether text has arrived after the last line that was read. It does not wait.
+func hasFurtherLines(c *connection, in *wire.Reader) bool {
+	return slices.ContainsFunc(in.Buffered(), isText) || slices.ContainsFunc(peek(c.Conn), isText)
+}
+
+// peek returns the first bytes that wait in a socket, and leaves them there. It returns nothing for a connection that
+// is not a plain socket, such as one with TLS.
+func peek(conn net.Conn) []byte {
+	socket, isSocket := conn.(syscall.Conn)
+	if !isSocket {
+		return nil
+	}
+	raw, err := socket.SyscallConn()
+	if err != nil {
+		return nil
+	}
+
+	buffer := make([]byte, 64)
+	size := 0
+	_ = raw.Control(func(fd uintptr) {
+		size, _, _ = syscall.Recvfrom(int(fd), buffer, syscall.MSG_PEEK) // Go's sockets do not block
+	})
+	return buffer[:max(size, 0)]
+}
+
+// isText reports whether a byte is neither a blank nor a control character.
+func isText(b byte) bool { return b > ' ' }
+
+// hasText reads until it finds text or the input ends, and reports whether it found text.
 func hasText(in io.Reader) bool {
-	isText := func(b byte) bool { return b > ' ' }
 	buffer := make([]byte, 512)
 	for {
 		size, err := in.Read(buffer)

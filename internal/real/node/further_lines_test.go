@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"io"
 	"strings"
 	"testing"
@@ -9,7 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/core/wire"
 	"gossip/internal/real/client"
+	"gossip/internal/test/testenv"
 )
 
 func TestFurtherLinesGetAnErrorAndAreNotExecuted(t *testing.T) {
@@ -33,10 +36,53 @@ func TestOneRequestGetsOneReply(t *testing.T) {
 			_, err := io.WriteString(conn, "/NEW a"+end)
 			require.NoError(t, err)
 
+			sent := time.Now()
 			answer, err := io.ReadAll(conn)
 			require.NoError(t, err)
 			assert.Regexp(t, `^\{"id":"a_.*\n$`, string(answer))
+			assert.Zero(t, time.Since(sent), "the node waits for nothing")
 		}
+	})
+}
+
+func TestLateLinesCloseTheConnection(t *testing.T) {
+	t.Parallel()
+	onRealSockets(t, func(t *testing.T) {
+		nw := pair(t, func(c *Config) { c.RequestTimeout = time.Hour })
+		conn := connect(t, nw.nodes[1].addr)
+		require.NoError(t, conn.SetWriteDeadline(time.Time{})) // only the node can make a write fail
+		_, err := io.WriteString(conn, "/NEW first\n")
+		require.NoError(t, err)
+		_, err = io.ReadAll(conn)
+		require.NoError(t, err)
+
+		testenv.Until(t, func() error {
+			if _, err := io.WriteString(conn, "/NEW late\n"); err == nil {
+				return errors.New("the client can still write")
+			}
+			return nil
+		})
+		nw.holds(1)
+	})
+}
+
+func TestLinesThatWaitInTheSocketAreFurtherLines(t *testing.T) {
+	t.Parallel()
+	onRealSockets(t, func(t *testing.T) {
+		listener := listen(t)
+		defer listener.Close()
+		conn := connect(t, listener.Addr().String())
+		accepted, err := listener.Accept()
+		require.NoError(t, err)
+		defer accepted.Close()
+
+		c := newConnection(newRawConn(accepted))
+		in := wire.NewReader(c, 100, nil)
+		assert.False(t, hasFurtherLines(c, in))
+
+		_, err = io.WriteString(conn, "\r\n/NEW second\n")
+		require.NoError(t, err)
+		require.Eventually(t, func() bool { return hasFurtherLines(c, in) }, testTimeout, time.Millisecond)
 	})
 }
 

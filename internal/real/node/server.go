@@ -218,17 +218,24 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 }
 
 // hangUp ends a connection. It sends the error, if there is one, and then reads until the client closes its
-// side, because closing a connection with unread input would discard the reply in transit. It reports whether it
-// has discarded any text in this way.
-func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err error) (hasLateText bool) {
+// side, because closing a connection with unread input would discard the reply in transit.
+func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err error) {
 	if err == errDisconnected {
-		return false
+		return
 	}
 
 	n.acknowledge(c, out)
 	if err != nil {
 		replyError(out, err)
 	}
+	if isAwaitingClose := n.endReplies(c, in, out); isAwaitingClose {
+		_, _ = io.Copy(io.Discard, c.Conn)
+	}
+}
+
+// endReplies sends the buffered replies, and closes the sending side of the connection. It reports whether the caller
+// should read on until the client closes its side; the deadline for that is set.
+func (n *Node) endReplies(c *connection, in *wire.Reader, out *bufio.Writer) (isAwaitingClose bool) {
 	if out.Flush() != nil || c.evicted.Load() {
 		return false
 	}
@@ -241,8 +248,5 @@ func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err err
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
 		_ = half.CloseWrite()
 	}
-
-	hasLateText = hasText(c.Conn)
-	_, _ = io.Copy(io.Discard, c.Conn)
-	return hasLateText
+	return true
 }

@@ -64,11 +64,8 @@ func (n *Node) serveUnidentified(c *connection) {
 	case err == wire.ErrBusy || c.evicted.Load():
 		err = needsOwnerError{err}
 	}
-	if err == nil {
-		n.expectInput(c, furtherLinesWait)
-		if hasText(in.Rest()) {
-			err = errFurtherLines
-		}
+	if err == nil && hasFurtherLines(c, in) {
+		err = errFurtherLines
 	}
 	if err == nil || err == errDisconnected {
 		return
