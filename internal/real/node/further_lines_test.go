@@ -105,3 +105,25 @@ func TestErrorsThatAskForANewConnection(t *testing.T) {
 		}
 	})
 }
+
+// The requests are several times the size of the node's first read, and all arrive before the node starts to serve.
+func TestRequestsOfAClientThatHasHungUpAreCarriedOut(t *testing.T) {
+	t.Parallel()
+	onRealSockets(t, func(t *testing.T) {
+		const requests = 1000
+		var log logText
+		cfg := nodeConfig(t, 1, listen(t))
+		cfg.Open = true // the kernel cannot identify a caller that has hung up
+		log.config(&cfg)
+
+		conn := connect(t, cfg.Addr)
+		_, err := io.WriteString(conn, "/OPEN\n"+strings.Repeat("/NEW unread\n", requests))
+		require.NoError(t, err)
+		require.NoError(t, conn.Close())
+
+		nw := launch(t, nil)
+		nw.run(cfg)
+		nw.holds(requests)
+		log.await(t, "WARN.*does not read its replies")
+	})
+}

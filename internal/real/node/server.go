@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"syscall"
 	"time"
 
 	"gossip/internal/core/wire"
@@ -191,7 +192,8 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 			writeErr = out.Flush()
 		}
 		if writeErr != nil {
-			return // the client accepts no more replies
+			n.endWithoutReplies(c, in, out, writeErr)
+			return
 		}
 
 		line, err := n.nextLine(c, in, n.cfg.IdleTimeout)
@@ -213,6 +215,33 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 		if err != nil {
 			n.acknowledge(c, out)
 			replyError(out, err)
+		}
+	}
+}
+
+// endWithoutReplies ends a persistent connection on which a reply could not be written. If the client has hung up, the
+// node still carries out the requests that have arrived. The client's kernel discards the requests that it has not sent
+// yet, so the node logs a warning in any case.
+func (n *Node) endWithoutReplies(c *connection, in *wire.Reader, out *bufio.Writer, writeErr error) {
+	if !hasFurtherLines(c, in) {
+		return
+	}
+	n.cfg.Log.Warn("a client does not read its replies, so its last requests may be lost",
+		"remote_addr", c.RemoteAddr(), "err", writeErr)
+
+	hasHungUp := errors.Is(writeErr, syscall.EPIPE) || errors.Is(writeErr, syscall.ECONNRESET)
+	if !hasHungUp {
+		return
+	}
+
+	defer n.acknowledge(c, out) // gives a peer the published messages, although the replies are discarded
+	for {
+		line, err := n.nextLine(c, in, n.cfg.RequestTimeout)
+		if err != nil {
+			return
+		}
+		if r, err := n.parseRequest(line); err == nil {
+			_ = n.handle(c, r, in, out) // nobody reads the error
 		}
 	}
 }
