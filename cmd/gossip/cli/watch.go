@@ -60,6 +60,7 @@ With -o json, each event is an object. Its fields include:
   time_ns  Unix time in nanoseconds
   from     in a delivery, the sender; absent at the origin
   repair   in a delivery, set if the node had to request the message
+  missed   in a missed event, the number of events; absent if it is unknown
   state    in a node event: joined, back, ended or unreachable
   value    in a state event, the value, truncated to 200 characters
   kind     in a state event, the kind of key; absent if the key was deleted

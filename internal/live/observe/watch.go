@@ -77,6 +77,9 @@ func (e Event) text(p text.Page) string {
 	case wire.ModelEvent:
 		return fmt.Sprintf("has a test error of %.4f", valueOrNaN(e.TestError))
 	case wire.MissedEvent:
+		if e.Missed == 0 {
+			return "missed an unknown number of events: the connection to the node was lost"
+		}
 		return fmt.Sprintf("missed %s: the watcher could not keep up", text.Count(e.Missed, "event"))
 	case nodeEvent:
 		return e.stateText()
@@ -272,15 +275,10 @@ func (w *watcher) subscribe(ctx context.Context, id int) (*client.Client, error)
 // the node is not connected yet. In that case, follow reports stateOnConnect as soon as the node replies.
 func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnConnect string) {
 	for {
-		if c != nil {
+		for c != nil {
 			_ = c.ReadEvents(ctx, func(e wire.Event) { w.send(ctx, w.convert(e)) }) // until the connection ends
 			_ = c.Close()
-
-			state := nodeEnded
-			if w.network.Load().Unreachable(id) {
-				state = nodeUnreachable
-			}
-			w.send(ctx, nodeChanged(id, state))
+			c = w.reconnect(ctx, id, c.Identity().PID)
 			stateOnConnect = nodeBack
 		}
 
@@ -294,6 +292,27 @@ func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnC
 	}
 }
 
+// reconnect subscribes again after the connection to the process pid has ended, and reports what has happened to the
+// node. It returns nil if the node does not reply.
+func (w *watcher) reconnect(ctx context.Context, id, pid int) *client.Client {
+	end := nodeChanged(id, nodeEnded)
+	c, _ := w.subscribe(ctx, id)
+
+	switch {
+	case c == nil:
+		if w.network.Load().Unreachable(id) {
+			end.State = nodeUnreachable
+		}
+		w.send(ctx, end)
+	case c.Identity().PID == pid: // only the connection was lost, and with it an unknown number of events
+		w.send(ctx, Event{Event: wire.Event{Event: wire.MissedEvent, Node: id, TimeNS: end.TimeNS}})
+	default:
+		w.send(ctx, end)
+		w.send(ctx, nodeChanged(id, nodeBack))
+	}
+	return c
+}
+
 // convert converts the time of an event to the clock of this machine, and sets SinceAccepted.
 func (w *watcher) convert(e wire.Event) Event {
 	clocks := w.clocks.Load()
@@ -305,9 +324,9 @@ func (w *watcher) convert(e wire.Event) Event {
 	return converted
 }
 
-// send queues an event, unless the watch has ended. The end of the watch closes all connections, and follow takes each
-// closed connection for the exit of a node. These false events must be dropped. The select alone would not ensure
-// that, because it picks at random if both cases are ready.
+// send queues an event, unless the watch has ended. The end of the watch closes all connections, and reconnect then
+// reports the exit of each node. These false events must be dropped. The select alone would not ensure that, because it
+// picks at random if both cases are ready.
 func (w *watcher) send(ctx context.Context, e Event) {
 	if ctx.Err() != nil {
 		return

@@ -36,6 +36,8 @@ func TestEventsAreLines(t *testing.T) {
 			"missed 1,200 events: the watcher could not keep up"},
 		"one": {Event{Event: wire.Event{Event: wire.MissedEvent, Missed: 1}},
 			"missed 1 event: the watcher could not keep up"},
+		"lost connection": {Event{Event: wire.Event{Event: wire.MissedEvent}},
+			"missed an unknown number of events: the connection to the node was lost"},
 		"node":    {nodeChanged(4, nodeBack), "is back"},
 		"exit":    {nodeChanged(4, nodeEnded), "exited"},
 		"join":    {nodeChanged(4, nodeJoined), "joined"},

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"net"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -69,11 +68,13 @@ func (c *connection) finish(grace time.Duration) {
 	_ = c.SetReadDeadline(longAgo)
 }
 
-// allowWrite sets the deadline for the next write, but never beyond the deadline that finish has set.
+// allowWrite sets the deadline for the next writes, but never beyond the deadline that finish has set. The zero time
+// means no deadline of their own.
 func (c *connection) allowWrite(until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.finalDeadline.IsZero() && c.finalDeadline.Before(until) {
+	endsLater := until.IsZero() || until.After(c.finalDeadline)
+	if !c.finalDeadline.IsZero() && endsLater {
 		until = c.finalDeadline
 	}
 	_ = c.SetWriteDeadline(until)
@@ -224,15 +225,4 @@ func (w *replyWriter) writeChunk(b []byte) (int, error) {
 
 	w.left = min(w.timeout, w.left-time.Since(start)) // a fast client cannot save up more than the timeout
 	return n, err
-}
-
-// sendEvents writes events to a watcher. It fails if the watcher does not read a chunk within the timeout.
-func (c *connection) sendEvents(b []byte, timeout time.Duration) error {
-	for chunk := range slices.Chunk(b, chunkSize) {
-		c.allowWrite(time.Now().Add(timeout))
-		if _, err := c.Write(chunk); err != nil {
-			return err
-		}
-	}
-	return nil
 }

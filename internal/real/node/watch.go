@@ -180,8 +180,10 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 		c.finish(n.cfg.StopTimeout) // the client may still read the last events
 	})
 
+	// A watcher may pause for any time, as a pager does. Meanwhile watcher.add counts the events that do not fit.
+	c.allowWrite(time.Time{})
 	for range w.wake {
-		if c.sendEvents(w.take(), n.cfg.RequestTimeout) != nil {
+		if _, err := c.Write(w.take()); err != nil {
 			break
 		}
 	}

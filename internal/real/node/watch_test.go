@@ -115,7 +115,7 @@ func TestAWatcherIsToldWhatItAskedFor(t *testing.T) {
 func TestAWatcherThatDoesNotReadSlowsNobodyAndIsToldHowMuchItMissed(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
-		nw := pair(t, func(c *Config) { c.RequestTimeout = time.Hour })
+		nw := pair(t)
 		_, in := watcherConn(t, nw.nodes[1].addr)
 		c := nw.client(1)
 		for i := range overflowing {
@@ -123,6 +123,7 @@ func TestAWatcherThatDoesNotReadSlowsNobodyAndIsToldHowMuchItMissed(t *testing.T
 			require.NoError(t, err)
 		}
 		nw.holds(overflowing)
+		<-time.After(3 * DefaultConfig().RequestTimeout) // the watcher pauses for longer than any other client may
 		told, missed := tally(t, in)
 		assert.Equal(t, overflowing, told+missed, "without any further event")
 		assert.Positive(t, told)
