@@ -2,14 +2,18 @@ package cluster
 
 import (
 	"context"
+	"maps"
 	"slices"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/core/wire"
 )
 
 // Current returns a copy of the network whose record has the peers and topics that the nodes report now. A node that
-// does not reply keeps the recorded ones. Whatever shows or searches peers or subscriptions starts from this copy.
+// does not reply has those that it has saved, or else the recorded ones. Whatever shows or searches peers or
+// subscriptions starts from this copy.
 func (n *Network) Current(ctx context.Context) *Network {
 	current := *n
 	current.record = n.record.Clone()
@@ -19,16 +23,52 @@ func (n *Network) Current(ctx context.Context) *Network {
 
 // RecordWith returns the record of Current, for a caller that already has the result of Nodes.
 func (n *Network) RecordWith(infos []NodeInfo) record.Network {
-	reports := make(map[int]*wire.Status)
+	rec := n.record.Clone()
+	rec.Adopt(n.reportsOf(infos))
+	return rec
+}
+
+// reportsOf returns the argument of record.Network.Adopt: the replies of nodes, and what the other nodes have saved.
+func (n *Network) reportsOf(infos []NodeInfo) map[int]*wire.Status {
+	replies := make(map[int]*wire.Status)
+	var withoutReply []int
 	for i, info := range infos {
 		if info.State == NodeRunning {
-			reports[info.ID] = &infos[i].Status
+			replies[info.ID] = &infos[i].Status
+		} else {
+			withoutReply = append(withoutReply, info.ID)
 		}
 	}
 
-	rec := n.record.Clone()
-	rec.Adopt(reports)
-	return rec
+	reports, _ := n.savedReports(withoutReply) // a resume warns of the failures
+	maps.Copy(reports, replies)
+	return reports
+}
+
+// savedReports returns the peers and topics that the recorded processes of some nodes have saved, by node ID, in the
+// form of their replies. failures says why some files could not be read. Only the nodes of a durable network save.
+func (n *Network) savedReports(ids []int) (reports map[int]*wire.Status, failures []string) {
+	reports = make(map[int]*wire.Status)
+	if !n.record.Durable {
+		return reports, nil
+	}
+
+	read := func(g hostGroup) statedir.Saved { return g.host.ReadSaved(&n.record, record.IDsOf(g.nodes)) }
+	for _, onHost := range parallel.Each(n.groupByHost(&n.record, ids), read) {
+		failures = append(failures, onHost.Failures...)
+		for id, file := range onHost.Files {
+			node, _ := n.record.Node(id)
+			if file.StartID != n.record.StartID || file.PID != node.PID {
+				continue // the record is newer, because it has started a later process
+			}
+
+			reports[id] = &wire.Status{Topics: file.Current.Topics}
+			for _, peer := range file.Current.Peers {
+				reports[id].Peers = append(reports[id].Peers, wire.PeerStatus{Peer: peer})
+			}
+		}
+	}
+	return reports, failures
 }
 
 // adopt asks some nodes for their status, and copies their peers and topics into the record; see record.Network.Adopt.
@@ -48,9 +88,13 @@ func (n *Network) adoptWithPeers(ctx context.Context, ids []int) []NodeInfo {
 	}
 
 	var peers []int
-	for _, info := range infos {
-		peers = append(peers, info.Peers...)
-		peers = append(peers, n.record.PeerIDs(info.ID)...)
+	for _, id := range ids {
+		peers = append(peers, n.record.PeerIDs(id)...)
+	}
+	for _, report := range n.reportsOf(infos) {
+		for _, peer := range report.Peers {
+			peers = append(peers, peer.ID)
+		}
 	}
 	isAskedOrUnknown := func(id int) bool { return slices.Contains(ids, id) || n.CheckNode(id) != nil }
 	peers = slices.DeleteFunc(sortedSet(peers), isAskedOrUnknown)

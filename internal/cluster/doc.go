@@ -15,8 +15,8 @@
 // # Changing a network
 //
 // A running node owns its peers and subscriptions, which clients can change at any time. So Current, Nodes and Graph
-// ask the nodes. The state file says how the next process of a node starts. Every change locks the network and takes
-// the same steps:
+// ask the nodes. A durable node also saves both, and its file stands in for its reply. The state file says how the next
+// process of a node starts. Every change locks the network and takes the same steps:
 //
 //  1. prepare: ask the nodes concerned, copy their peers and topics into the record, and start new processes;
 //  2. record: write the new state file, with the change as record.Pending; from then on the change counts;

@@ -54,6 +54,9 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := n.adoptSaved(); err != nil {
+		return nil, nil, err
+	}
 	if o.Adjust != nil {
 		if err := o.Adjust(&n.record); err != nil {
 			return nil, nil, err
@@ -131,6 +134,28 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 			WithHint(n.dir.AbandonHint("correct the peers in " + n.dir.RecordPath() + ", or"))
 	}
 	return n, nil
+}
+
+// adoptSaved copies the peers and topics that the nodes of an ended network have saved into the state file. The new
+// processes replace the saved files, so the state file must have their content even if the resume fails.
+func (n *Network) adoptSaved() error {
+	if len(n.record.Hosts) > 0 { // the slices need the key, which is not read with the record of an ended network
+		if err := n.readKey(); err != nil {
+			return err
+		}
+	}
+
+	reports, failures := n.savedReports(n.record.IDs())
+	for _, failure := range failures {
+		n.stateDir.warnf("%s; that node resumes without the latest changes of its peers and subscriptions", failure)
+	}
+
+	next := n.record.Clone()
+	next.Adopt(reports)
+	if slices.Equal(next.Nodes, n.record.Nodes) {
+		return nil
+	}
+	return n.saveRecord(next)
 }
 
 // prepareResume resets the record so that it describes a network whose processes have yet to be started.

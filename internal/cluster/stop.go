@@ -113,10 +113,6 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 // record the stop there, so the network may later be reported as having died.
 func (n *Network) endNodes(ctx context.Context) error {
 	isFirstAttempt := !n.record.Stopping
-	if n.record.Durable && isFirstAttempt && n.record.CheckPeers() == nil {
-		n.adopt(ctx, n.record.IDs()) // the nodes resume with the peers and topics that they have now
-	}
-
 	n.record.Stopping = true
 	n.record.Died = false
 	_ = n.dir.Write(&n.record)

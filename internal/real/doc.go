@@ -4,6 +4,7 @@
 //	maelstrom  the driver for JSON lines on standard input and output
 //	client     a client for one node
 //	journal    the append-only file of a durable node
+//	saved      the peers and subscriptions of a durable node
 //	keytls     identifying a caller by TLS
 //	peercred   identifying a caller by the kernel
 //	proc       identifying and signaling a process; the limits of the machine

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/proc"
 )
 
@@ -34,9 +35,11 @@ type Host interface {
 	// End ends a node. The node first hands its accepted messages to a peer.
 	End(ctx context.Context, node record.Node, progress Progress) (Loss, error)
 
+	// ReadSaved returns the peers and subscriptions that nodes of the durable network rec have saved.
+	ReadSaved(rec *record.Network, ids []int) statedir.Saved
 	// SyncJournal flushes the journal of a node to the disk.
 	SyncJournal(id int)
-	// RemoveFiles removes the log and the journal of a removed node. If that fails, the next start removes them.
+	// RemoveFiles removes the log and the data of a removed node. If that fails, the next start removes them.
 	RemoveFiles(id int)
 }
 

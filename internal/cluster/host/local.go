@@ -17,6 +17,7 @@ import (
 	"gossip/internal/real/journal"
 	"gossip/internal/real/keytls"
 	"gossip/internal/real/proc"
+	"gossip/internal/real/saved"
 )
 
 // Local is the Host for this machine.
@@ -68,13 +69,19 @@ func (l Local) Signal(nodes []record.Node, sig unix.Signal) error {
 	return cmp.Or(errs...)
 }
 
+// ReadSaved implements Host.
+func (l Local) ReadSaved(rec *record.Network, ids []int) statedir.Saved {
+	return l.Dir.ReadSaved(rec, ids)
+}
+
 // SyncJournal implements Host.
 func (l Local) SyncJournal(id int) { _ = journal.SyncPath(l.Dir.JournalPath(l.Record, id)) }
 
 // RemoveFiles implements Host.
 func (l Local) RemoveFiles(id int) {
 	log := l.Dir.LogPath(id)
-	for _, path := range []string{log, log + statedir.RotatedSuffix, l.Dir.JournalPath(l.Record, id)} {
+	lists := saved.Path(l.Dir.JournalDir(l.Record), id)
+	for _, path := range []string{log, log + statedir.RotatedSuffix, l.Dir.JournalPath(l.Record, id), lists} {
 		_ = os.RemoveAll(path)
 	}
 }

@@ -79,7 +79,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	o.open.AddTo(fs)
 	o.signing.addTo(fs)
 
-	fs.StringVar(&o.DurableDir, "durable", "", "store messages and shared state on disk in this `directory`")
+	fs.StringVar(&o.DurableDir, "durable", "",
+		"store messages, shared state, peers and subscriptions on disk in this `directory`")
 	fs.Var(flags.Size(&o.TextLimit, o.TextLimit), "text-limit", "maximum `size` of a message's text")
 	fs.Var(flags.Size(&o.OutboxLimit, o.OutboxLimit), "outbox-limit",
 		"maximum `size` of the send queue for each peer; messages that do not fit are sent later")

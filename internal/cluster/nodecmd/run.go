@@ -90,6 +90,7 @@ func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []strin
 	}
 	o.Addr = o.Listener.Addr().String()
 	o.JoinsLate = true
+	o.RestoresLists = true
 	if o.Key != nil { // a node uses UDP only if it has a key to sign the datagrams
 		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
 			return errors.Join(listenError(err, o.Addr), o.Listener.Close())

@@ -6,8 +6,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// Adopt copies the peers and topics that running nodes report into the record. reports has the status of some nodes, by
-// ID. What is pending at a node keeps its recorded value.
+// Adopt copies the peers and topics that nodes report, or have saved, into the record. reports has the status of some
+// nodes, by ID. What is pending at a node keeps its recorded value.
 //
 // The record has an edge at both of its ends or at neither. An edge is added if both ends report it, and removed if one
 // end lacks it. With a membership, the recorded peers are first contacts, and stay as they are.

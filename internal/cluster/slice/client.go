@@ -217,6 +217,14 @@ func (c *Client) KeepOnly(ctx context.Context, ids []int) error {
 	return err
 }
 
+// ReadSaved implements host.Host. The result is empty if the slice does not answer, or is of a release without this
+// request, whose nodes save nothing.
+func (c *Client) ReadSaved(rec *record.Network, ids []int) statedir.Saved {
+	q := request{Verb: verbSaved, IDs: ids, CreatedNS: rec.CreatedNS}
+	reply, _ := c.queryIfReachable(context.Background(), q, nil)
+	return reply.Saved
+}
+
 // SyncJournal implements host.Host.
 func (c *Client) SyncJournal(id int) {
 	_, _ = c.callIfReachable(context.Background(), request{Verb: verbSyncJournals, IDs: []int{id}}, nil)

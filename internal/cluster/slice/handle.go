@@ -68,6 +68,8 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 		err = os.RemoveAll(c.dir.JournalDir(&record.Network{CreatedNS: q.CreatedNS}))
 	case verbDataStatus:
 		r.Data = c.dir.DataStatus(&record.Network{CreatedNS: q.CreatedNS})
+	case verbSaved:
+		r.Saved = c.dir.ReadSaved(&record.Network{CreatedNS: q.CreatedNS}, q.IDs)
 	case verbClock:
 		r.NowNS = nowNS(local.Record)
 	case verbOffsets:

@@ -6,6 +6,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/proc"
 )
 
@@ -67,6 +68,7 @@ type reply struct {
 	Nodes      []record.Node          `json:",omitempty"`
 	HandedOver int                    `json:",omitempty"` // the argument of a host.Progress
 	Data       record.DataStatus      `json:",omitempty"`
+	Saved      statedir.Saved         `json:",omitzero"`
 	Log        *host.LogCopy          `json:",omitempty"`
 	NowNS      int64                  `json:",omitempty"`
 	Offsets    map[string]ClockOffset `json:",omitempty"` // the clock offsets, by slice address
@@ -94,6 +96,7 @@ const (
 	verbRemove         = "remove"
 	verbRemoveJournals = "remove-journals"
 	verbDataStatus     = "data-status"
+	verbSaved          = "saved"
 	verbLogs           = "logs"
 	verbClock          = "clock"
 	verbOffsets        = "offsets"

@@ -12,7 +12,8 @@
 //	signing-secret       the secret from which commands derive the keys of the nodes, if the network is signed
 //	hosts.json           what has to be released on other hosts
 //	node-<id>.log        the node's standard output and error; older lines are in node-<id>.log.1
-//	journals-<time>/     a node-<id>.journal with the messages of each node, if the network is durable
+//	journals-<time>/     if the network is durable, a node-<id>.journal with the messages of each node, and a
+//	                     node-<id>.json with its peers and subscriptions
 //
 // Beside the networks are two more directories: .keys has the keys for slices and for nodes that are run by hand,
 // and .slices has a state directory for each slice.

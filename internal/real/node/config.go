@@ -57,8 +57,12 @@ type Config struct {
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
 
-	// DurableDir is the directory for the journal of the node's messages. If it is empty, no journal is written.
+	// DurableDir is the directory for the journal of the node's messages, and for its peers and subscriptions. If it is
+	// empty, nothing is written.
 	DurableDir string
+	// RestoresLists makes a durable node start with the peers and subscriptions that it has saved. It is false if the
+	// starter has already merged them into Peers and Topics.
+	RestoresLists bool
 	// OnLargeState is called with true when the shared state has grown to take most of the node's memory, and
 	// with false when the messages take most of it again. It must not block, and may be nil.
 	OnLargeState func(isLarge bool)

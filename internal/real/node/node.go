@@ -40,6 +40,8 @@ type Node struct {
 	mu     sync.Mutex // guards driver
 	driver *driver
 
+	saved savedLists
+
 	tasks    sync.WaitGroup // the goroutines of the listener, the connections and the dialers
 	stopOnce sync.Once      // closes stopped
 	stopped  chan struct{}  // closed when the node has carried out a /STOP
@@ -55,6 +57,9 @@ func New(cfg Config) (*Node, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
+
+	given := cfg.lists()
+	cfg = cfg.withSavedLists()
 
 	repeats := newRepeatCounter(cfg.Log.Handler())
 	cfg.Log = slog.New(repeats)
@@ -103,6 +108,7 @@ func New(cfg Config) (*Node, error) {
 		PID:     os.Getpid(),
 		Version: cfg.Version,
 	}
+	n.saveFirstLists(given)
 	return n, nil
 }
 

@@ -62,7 +62,7 @@ func without(topics, others []string) []string {
 	})
 }
 
-// changeTopics replaces the node's subscriptions with the result of change. After an error, they are unchanged.
+// changeTopics replaces the node's subscriptions with the result of change, and saves them if it is durable.
 func (n *Node) changeTopics(change func(topics []string) []string) (_ any, err error) {
 	result := wire.TopicsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}, Topics: []string{}}
 	n.do(func(d *driver) {
@@ -76,7 +76,10 @@ func (n *Node) changeTopics(change func(topics []string) []string) (_ any, err e
 			err = d.setTopics(result.Topics)
 		}
 	})
-	return result, err
+	if err != nil {
+		return nil, err
+	}
+	return result, n.saveLists()
 }
 
 // setTopics subscribes the node to exactly the given topics, which must be valid and sorted.

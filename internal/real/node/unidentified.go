@@ -223,6 +223,7 @@ func (n *Node) removeWhenDead(p *peer, addr string) {
 			waiting = p.removalRequests
 		})
 	}
+	_ = n.saveLists() // it logs a failure, and the caller has hung up
 }
 
 // awaitDeath reports whether the link to a peer ends, and its port refuses connections, within the time that

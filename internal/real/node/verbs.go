@@ -244,7 +244,8 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	})
 }
 
-// change calls apply under the lock, unless the node is stopping, and returns the wire.ChangeReply for the client.
+// change calls apply under the lock, unless the node is stopping, and returns the wire.ChangeReply for the client. A
+// durable node first saves its peers.
 func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err error) {
 	result := wire.ChangeReply{Node: n.cfg.ID}
 	n.do(func(d *driver) {
@@ -257,7 +258,10 @@ func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err
 			d.cfg.HiddenNodes = false // the flag is valid only for the peers and conditions that the node started with
 		}
 	})
-	return result, err
+	if err != nil {
+		return nil, err
+	}
+	return result, n.saveLists()
 }
 
 func handleStatus(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
