@@ -25,8 +25,8 @@ type Removals struct {
 	Kept        int               // the last live node of a durable network, which stays in the stopped network
 }
 
-// RemoveNodes removes nodes one after the other, as RemoveNode does. If one of them does not exist, it removes none.
-// After any other error, the result lists the nodes that were removed before the error.
+// RemoveNodes removes nodes one after the other, as RemoveNode does. Paused nodes hand over too. If one of the nodes
+// does not exist, it removes none. After any other error, the result lists the nodes that were removed before it.
 func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (all Removals, err error) {
 	all.Losses = make(map[int]host.Loss)
 	ids = sortedSet(ids)
@@ -38,16 +38,20 @@ func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (
 		}
 	}
 
-	for _, id := range n.removalOrder(ctx, ids) {
-		var report RemoveReport
-		if report, err = n.RemoveNode(ctx, id, o); err != nil {
-			break
+	err = n.withContinued(ctx, ids, func([]int) error {
+		for _, id := range n.removalOrder(ctx, ids) {
+			report, err := n.RemoveNode(ctx, id, o)
+			if err != nil {
+				return err
+			}
+
+			all.add(id, report)
+			if report.Stopped && n.record.Durable {
+				all.Kept = id
+			}
 		}
-		all.add(id, report)
-		if report.Stopped && n.record.Durable {
-			all.Kept = id
-		}
-	}
+		return nil
+	})
 
 	all.finish()
 	if err != nil && len(all.Removed) > 0 {

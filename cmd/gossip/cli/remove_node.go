@@ -63,8 +63,8 @@ Stop nodes and remove them from the peer lists of the other nodes. Removing the 
 
 Each NODE may also be a list or a range, such as 3,5 or 9..12. If one of the nodes does not exist, none is removed.
 
-Before it exits, a node hands its messages and shared state over to its peers. The command warns if no peer takes
-them, or if the removal splits the network.
+Before it exits, a node hands its messages and shared state over to its peers, even if it was paused. The command
+warns if no peer takes them, or if the removal splits the network.
 
 With --rewire, the nodes that lost a peer are linked to each other where possible, so that the network stays
 connected.

@@ -3,11 +3,9 @@ package cli
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"github.com/spf13/cobra"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -37,11 +35,13 @@ func newRestartNodeCommand(c *cli) *cobra.Command {
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The command
 returns when the node has its links and its data.
 
-Each NODE may also be a list or a range, such as 3,5 or 9..12. Several nodes are restarted one after the other.
+Each NODE may also be a list or a range, such as 3,5 or 9..12. Several nodes are restarted one after the other, the
+dead ones first.
 
-A running node first hands its messages and shared state over to its peers. A node that does not respond is killed,
-and a dead node is simply started again. The new process fetches the messages from its peers if the protocol
-guarantees delivery, and from disk if the network was started with --durable.
+A live node, even a paused one, first hands its messages and shared state over to its peers. If that fails, the
+command warns, and restarts no further node. The new process fetches the messages from its peers if the protocol
+guarantees delivery, and from disk if the network was started with --durable. If a fault keeps it from fetching all,
+the command warns.
 
 If the new process fails to start, nothing is changed. In a network with a hash ring (see gossip help locate), the
 node keeps its tokens.
@@ -70,35 +70,16 @@ func runRestartNode(ctx context.Context, c *cli, args []string) error {
 	}
 
 	c.process.OnClosedPipe(nodecmd.PipeWaits) // restart all nodes even if nobody reads the output
-	reports, restartErr := restartInTurn(ctx, c, network, ids)
+	var reports []cluster.RestartReport
+	restartErr := network.RestartNodes(ctx, ids, func(report cluster.RestartReport) {
+		reports = append(reports, report)
+		c.announceRestart(report, network.Record())
+	})
 	if len(reports) == 0 || !c.wantsJSON() {
 		return restartErr
 	}
 	printErr := c.printJSON(newRestartNodeResult(reports))
 	return cmp.Or(restartErr, printErr)
-}
-
-// restartInTurn restarts each of the nodes once, in the given order. It stops at the first error.
-func restartInTurn(ctx context.Context, c *cli, network *cluster.Network, ids []int) (
-	reports []cluster.RestartReport, _ error) {
-	for i, id := range ids {
-		if slices.Contains(ids[:i], id) {
-			continue
-		}
-
-		report, err := network.RestartNode(ctx, id)
-		if err != nil && i > 0 {
-			left := slices.Compact(slices.Sorted(slices.Values(ids[i:])))
-			err = problem.Wrap(err, "restart %s", text.Nodes(left))
-		}
-		if err != nil {
-			return reports, err
-		}
-
-		reports = append(reports, report)
-		c.announceRestart(report, network.Record())
-	}
-	return reports, nil
 }
 
 // announceRestart prints the line and the notes of one restart.

@@ -111,9 +111,12 @@ func (l Local) end(ctx context.Context, node record.Node, request wire.StopReque
 }
 
 // endProcess ends the process of a node and waits until it has ended. If c is not nil, endProcess first sends the stop
-// request over c, before any signal.
+// request over c, before any signal. A live process that does not confirm its handover counts as a loss.
 func endProcess(ctx context.Context, node record.Node, c *client.Client, request wire.StopRequest, progress Progress) (
 	loss Loss, err error) {
+	process := statedir.ProcessOf(node)
+	loss.MessagesLost = process.Inspect().Alive
+
 	var o proc.EndOptions
 	if c != nil {
 		o.HasIdentifiedItself = c.Identity().PID == node.PID
@@ -124,7 +127,7 @@ func endProcess(ctx context.Context, node record.Node, c *client.Client, request
 		}
 	}
 
-	err = statedir.ProcessOf(node).End(ctx, o)
+	err = process.End(ctx, o)
 	return loss, err
 }
 

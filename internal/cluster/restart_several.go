@@ -1,0 +1,63 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
+
+// RestartNodes restarts each of the nodes once, as RestartNode does, and calls onRestart after each restart. It takes
+// the dead nodes first, so that the others can hand over to them, and otherwise keeps the given order. Paused nodes
+// hand over too. It stops at the first error, and after a handover that has failed.
+func (n *Network) RestartNodes(ctx context.Context, ids []int, onRestart func(RestartReport)) error {
+	order := n.restartOrder(ids)
+	return n.withContinued(ctx, order, func(continued []int) error {
+		for i, id := range order {
+			report, err := n.RestartNode(ctx, id)
+			if err != nil && i > 0 {
+				return problem.Wrap(err, "restart %s", text.Nodes(sortedSet(order[i:])))
+			}
+			if err != nil {
+				return err
+			}
+
+			if slices.Contains(continued, id) {
+				report.Was = NodeStalled
+			}
+			onRestart(report)
+
+			if left := order[i+1:]; report.MessagesLost && len(left) > 0 {
+				return failedHandoverError(id, sortedSet(left))
+			}
+		}
+		return nil
+	})
+}
+
+// restartOrder returns the nodes without repeats, the dead ones first.
+func (n *Network) restartOrder(ids []int) []int {
+	var dead, live []int
+	for i, id := range ids {
+		switch {
+		case slices.Contains(ids[:i], id):
+		case n.Alive(id):
+			live = append(live, id)
+		default:
+			dead = append(dead, id)
+		}
+	}
+	return append(dead, live...)
+}
+
+// failedHandoverError says that the nodes in left are not restarted, because the handover of the node id has failed.
+func failedHandoverError(id int, left []int) error {
+	list := strings.ReplaceAll(text.Ranges(left), " ", "")
+	return &problem.Error{Kind: problem.Failed,
+		Text: fmt.Sprintf("stopped before %s, because the handover of node %d failed", text.Nodes(left), id),
+		Hint: "further restarts may lose more; check the links with gossip list-nodes, and then go on with:\n" +
+			"gossip restart-node " + list}
+}
