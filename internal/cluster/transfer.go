@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gossip/internal/base/text"
@@ -10,6 +11,7 @@ import (
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/model/link"
 )
@@ -33,7 +35,8 @@ func (n *Network) handoverProgress(id int) host.Progress {
 }
 
 // awaitCatchUp waits until new processes have fetched the messages and the shared state of their peers, for as long as
-// they make progress. The caller need not hold the lock. The nodes go on fetching if the wait ends early.
+// they make progress, and warns of a node that has not fetched everything. The caller need not hold the lock. The nodes
+// go on fetching if the wait ends early.
 func (n *Network) awaitCatchUp(ctx context.Context, ids ...int) {
 	defer n.showProgress("")
 	for _, id := range ids { // the nodes work in parallel, so this takes about as long as the slowest one
@@ -41,6 +44,7 @@ func (n *Network) awaitCatchUp(ctx context.Context, ids ...int) {
 		if isComplete := n.followCatchUp(ctx, node); !isComplete {
 			return
 		}
+		n.warnIfIncomplete(ctx, node)
 	}
 }
 
@@ -93,11 +97,64 @@ func (n *Network) catchUpGoal(ctx context.Context, status wire.Status) (goal hol
 		}
 	}
 
-	infos, _ := n.snapshots(ctx, peers) // a peer without a reply holds nothing
+	return n.mostHeldBy(ctx, peers), statedir.StallTimeout() + pause
+}
+
+// mostHeldBy returns the most that one of the given nodes holds. A node that does not reply holds nothing.
+func (n *Network) mostHeldBy(ctx context.Context, ids []int) (most holdings) {
+	infos, _ := n.snapshots(ctx, ids)
 	for _, info := range infos {
-		goal = goal.atLeast(holdings{info.Messages, info.Status.StateBytes})
+		most = most.atLeast(holdings{info.Messages, info.Status.StateBytes})
 	}
-	return goal, statedir.StallTimeout() + pause
+	return most
+}
+
+// fetchesMessages reports whether a node asks a peer for the messages that it lacks when their link comes up.
+func (n *Network) fetchesMessages() bool { return n.record.Durable || n.record.ProtocolInfo().Reliable }
+
+// warnIfIncomplete warns if something has kept a node from fetching all messages of its peers. A catch-up ends
+// without noticing that. A lower count alone proves nothing, because messages may be in flight or about to expire.
+func (n *Network) warnIfIncomplete(ctx context.Context, node record.Node) {
+	if !n.fetchesMessages() {
+		return
+	}
+
+	info := n.snapshot(ctx, node)
+	peers := slices.DeleteFunc(info.Peers, func(id int) bool { return n.CheckNode(id) != nil })
+	dropsPackets := func(peer int) bool {
+		to, from := n.record.Conditions(node.ID, peer), n.record.Conditions(peer, node.ID)
+		return to.Loss > 0 || from.Loss > 0 || to.Separated || n.record.Conduct(peer).Forwarding() != gossip.Honest
+	}
+
+	var obstacle string
+	switch {
+	case info.Full:
+		obstacle = "its store is full"
+	case slices.ContainsFunc(peers, dropsPackets):
+		obstacle = "its links lose packets"
+	default:
+		return
+	}
+
+	if most := n.mostHeldBy(ctx, peers); info.Messages < most.messages {
+		n.showProgress("")
+		n.stateDir.warnf("node %d has fetched only %s; %s", node.ID, holdings{messages: info.Messages}.outOf(most),
+			obstacle)
+	}
+}
+
+// IsBehind reports whether a node with the given status has fewer messages than a peer from which it has yet to fetch
+// them. That is any reachable peer during a catch-up, and a peer whose link has yet to come up.
+func (n *Network) IsBehind(ctx context.Context, status wire.Status) bool {
+	var peers []int
+	for _, p := range status.Peers {
+		awaitsLink := p.Link != wire.LinkUp && n.fetchesMessages()
+		isReachable := !p.Separated && p.Loss < 1 && n.CheckNode(p.ID) == nil
+		if isReachable && (status.CatchingUp || awaitsLink) {
+			peers = append(peers, p.ID)
+		}
+	}
+	return status.Messages < n.mostHeldBy(ctx, peers).messages
 }
 
 // holdings is an amount of data at a node.

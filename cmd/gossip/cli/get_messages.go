@@ -120,11 +120,14 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 		return err
 	}
 
-	reply, err := observe.Messages(ctx, network, opts.node, opts.which, opts.topic)
+	reply, isBehind, err := observe.Messages(ctx, network, opts.node, opts.which, opts.topic)
 	if err != nil {
 		return err
 	}
 	defer reply.Close()
+	if isBehind { // the note follows the result
+		defer c.note("node %d has not caught up with its peers yet, so more messages may follow", opts.node)
+	}
 
 	if c.wantsJSON() {
 		return opts.printJSON(ctx, c, reply)
@@ -181,7 +184,7 @@ func stamped(text string, at time.Time, count int) string {
 	case 2:
 		return text + at.Format(" [15:04:05 - 02/01/2006]")
 	case 3:
-		return at.Format("Jan 2, 2006 - 15:04:05 (UTC-0700): ") + text
+		return at.Format("Jan 02, 2006 - 15:04:05 (UTC-0700): ") + text
 	}
 	return text
 }

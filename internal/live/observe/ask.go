@@ -95,22 +95,28 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 }
 
 // Messages fetches messages from a node. The argument "which" says whether to fetch all messages, the unread ones or
-// the read ones. A topic other than "" selects only the messages of that topic.
-func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (*client.Reply, error) {
+// the read ones. A topic other than "" selects only the messages of that topic. isBehind says that the node had yet to
+// fetch messages from its peers.
+func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (
+	messages *client.Reply, isBehind bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 
 	c, err := network.Dial(ctx, node)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	defer c.Close()
 
-	messages, err := c.FetchTopic(ctx, which, topic)
-	if err != nil {
-		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
+	// The status comes first, because a catch-up may end just after the node has listed its messages.
+	status, err := c.Status(ctx)
+	if err == nil {
+		messages, err = c.FetchTopic(ctx, which, topic)
 	}
-	return messages, nil
+	if err != nil {
+		return nil, false, fmt.Errorf("get the messages of node %d: %w", node, err)
+	}
+	return messages, network.IsBehind(ctx, status), nil
 }
 
 // PeerTree is a node with its peers, their peers, and so on.
