@@ -44,7 +44,7 @@ func (n *Network) update(ctx context.Context, do func() error) error {
 	err = do()
 
 	// The change may have brought back nodes that have missed changes of their tags.
-	_, _ = n.sendPendingTags(ctx, n.record.IDs()) // the next change tries again
+	_, _ = n.sendPendingTags(ctx, n.record.IDs()) // the next command tries again
 
 	// Changing stays set in two cases, so that the next command completes the change: an interrupt has left some nodes
 	// without their peers, or an unreachable host may have missed a part of the change.
@@ -88,7 +88,7 @@ func (n *Network) reconcile(ctx context.Context) error {
 		n.record.Removing = 0
 	}
 	if n.record.Removing == 0 {
-		_, _ = n.inform(ctx, n.notInformed()) // the next change tries again
+		_, _ = n.inform(ctx, n.notInformed()) // the next command tries again
 		return nil
 	}
 
@@ -118,7 +118,7 @@ func (n *Network) revert(ctx context.Context, before record.Network, cause error
 	before.MarkUndo(&n.record)
 	if err := n.saveRecord(before); err != nil {
 		return problem.WithHint(errors.Join(cause, err),
-			"the change is recorded, and the next change to the network will complete it")
+			"the change is recorded, and the next command will complete it")
 	}
 
 	undoCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readyTimeout(len(before.Nodes), 0))

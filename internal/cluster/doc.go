@@ -24,7 +24,7 @@
 //  4. if new links fail, restore the old state file, and send the opposite change.
 //
 // If the command is killed, the state file still says Changing, and the next Open does step 3. A node that misses a
-// change because it is stalled gets it with the next change.
+// change because it is stalled gets it from the first Open after it replies again.
 //
 // # Faults
 //

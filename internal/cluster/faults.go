@@ -221,6 +221,9 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 		}
 		crashErr := n.signal(crashed, crashSignal)
 		_, informErr := n.inform(ctx, n.notInformed()) // before the pause, because a suspended node cannot be informed
+		if informErr != nil {
+			informErr = problem.WithHint(informErr, "when the node answers again, any command sends it the change")
+		}
 		pauseErr := n.signal(paused, unix.SIGSTOP)
 		return cmp.Or(crashErr, pauseErr, informErr)
 	})

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
@@ -85,11 +86,12 @@ func (d StateDir) Open(network string) (*Network, error) {
 	return nil, n.noteEnd()
 }
 
-// finishInterrupted completes a stop or a change that an earlier command has left half done. It returns an error only
-// for the stop of a network on other hosts. It ignores all other failures, because the next command tries again.
+// finishInterrupted completes a stop or a change that an earlier command has left half done, or that a stalled node has
+// missed. It returns an error only for the stop of a network on other hosts. It ignores all other failures, because the
+// next command tries again.
 func (n *Network) finishInterrupted() error {
 	found := n.record // the record as it was found; update changes n.record
-	needsFinishing := found.Stopping || (found.Changing && n.allReachable())
+	needsFinishing := found.Stopping || (found.Changing && n.allReachable()) || n.canSendPending()
 	if !needsFinishing || !n.anyAlive() || n.dir.IsLocked() {
 		return nil
 	}
@@ -99,6 +101,25 @@ func (n *Network) finishInterrupted() error {
 		return err
 	}
 	return nil
+}
+
+// canSendPending reports whether a node that has missed a change replies again. It needs no lock, so a node that still
+// hangs delays no other command.
+func (n *Network) canSendPending() bool {
+	if !statedir.CanBeRunning(&n.record) {
+		return false
+	}
+
+	var ids []int
+	for _, node := range n.record.Nodes {
+		hasMissedChange := node.Pending != (record.Pending{}) || node.PendingTags != ""
+		if hasMissedChange && n.shouldReply(node.ID) {
+			ids = append(ids, node.ID)
+		}
+	}
+
+	infos, _ := n.snapshots(context.Background(), ids)
+	return slices.ContainsFunc(infos, func(info NodeInfo) bool { return info.State == NodeRunning })
 }
 
 // noteEnd records the end of a network that has no processes left, and releases its hosts. It returns the error that

@@ -87,7 +87,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 
 	if slices.ContainsFunc(n.record.Nodes, func(node record.Node) bool { return node.PendingTags != "" }) {
 		_, _ = n.sendPendingTags(ctx, n.record.IDs())
-		_ = n.saveRecord(n.record) // after a failure, the tags stay pending, and the next change sends them again
+		_ = n.saveRecord(n.record) // after a failure, the tags stay pending, and the next command sends them again
 	}
 
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // fails only if its context ends
