@@ -146,17 +146,17 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (loss host.Loss, _
 	return loss, err
 }
 
-// restartHint says what to do if the port of a node could not be bound for its new process.
+// restartHint says what to do if the launch of a node's new process could not begin.
 func (n *Network) restartHint(id int, err error) string {
-	if !slice.HasEnded(err) {
-		return fmt.Sprintf("retry with gossip restart-node %d", id)
-	}
-
-	// The slice of the node does not run.
-	if n.record.Job != nil {
+	switch {
+	case slice.HasEnded(err) && n.record.Job != nil:
 		return problem.HintOf(err) // only Nomad can restart the slice
+	case slice.HasEnded(err):
+		return fmt.Sprintf("restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
+	case problem.KindOf(err) == problem.Failed && problem.HintOf(err) != "":
+		return problem.HintOf(err) // the cause will not pass, unlike a busy port or a timeout
 	}
-	return fmt.Sprintf("restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
+	return fmt.Sprintf("retry with gossip restart-node %d", id)
 }
 
 // startAgain starts new processes for dead nodes, all of them or none. It leaves live nodes alone.

@@ -53,7 +53,7 @@ type replacedNode struct {
 
 // Bind implements Host.
 func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error) {
-	if err := checkCanJoin(next); err != nil {
+	if err := cmp.Or(h.Dir.CheckOwner(), checkCanJoin(next)); err != nil {
 		return nil, Bound{}, err
 	}
 

@@ -37,7 +37,12 @@ func (l *LogCopy) Save(d statedir.NetworkDir) error {
 
 	temporary := filepath.Join(d.Path(), "copy-"+strconv.Itoa(os.Getpid())+"-"+l.Name)
 	defer os.Remove(temporary)
-	if err := os.WriteFile(temporary, l.Content, 0o600); err != nil {
+	file, err := statedir.CreateForOwner(temporary)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(l.Content)
+	if err := errors.Join(err, file.Close()); err != nil {
 		return err
 	}
 

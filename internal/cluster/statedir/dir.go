@@ -121,6 +121,9 @@ func WrapError(err error, format string, args ...any) error {
 	if e.Hint == "" {
 		e.Hint = "choose another directory with --state-dir or GOSSIP_STATE_DIR"
 	}
+	if errors.Is(err, fs.ErrPermission) {
+		e.Hint = "check who owns that path: a network that was started with sudo belongs to root\n" + e.Hint
+	}
 	return e
 }
 
@@ -128,7 +131,7 @@ func WrapError(err error, format string, args ...any) error {
 // fixed, so that killed writers leave at most one file behind.
 func replaceFile(path string, data []byte) error {
 	temporary := path + ".new"
-	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	f, err := CreateForOwner(temporary)
 	if err != nil {
 		return err
 	}
