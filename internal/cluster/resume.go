@@ -7,9 +7,12 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
@@ -20,7 +23,8 @@ import (
 type ResumeOptions struct {
 	StartOptions // only Network, Open, EndWithParent, ReadyTimeout and Progress are used
 
-	// MovePorts moves the nodes to the ports that PortsOrigin selects. Without it, they keep their ports.
+	// MovePorts moves the nodes to the ports that PortsOrigin selects. Without it, they keep their ports. With a
+	// PortsOrigin of 0, they move only if one of their ports cannot be bound.
 	MovePorts bool
 
 	// SetAccess says that the user has chosen a value for Open, which then replaces the saved setting. A network with
@@ -69,6 +73,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
+	o.movesIfTaken = o.MovePorts && o.PortsOrigin == 0
 	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomad.PendingJob) error {
 		for _, id := range n.record.IDs() {
 			if _, exists := l.journals[id]; !exists {
@@ -99,13 +104,15 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	return n, damaged, nil
 }
 
-// MayBeDurable reports whether the network of that name is durable, or has a record that cannot be used.
-func (d StateDir) MayBeDurable(network string) bool {
+// MayHaveSaved reports whether a durable network may be saved under a name, or was set aside from it. A record that
+// cannot be used counts too.
+func (d StateDir) MayHaveSaved(ctx context.Context, network string) bool {
+	d.finishKilledStart(ctx, network)
+
 	n, err := d.read(network)
-	if err != nil {
-		return !errors.Is(err, fs.ErrNotExist)
-	}
-	return n.record.Durable
+	isUnusable := err != nil && !errors.Is(err, fs.ErrNotExist)
+	isDurable := err == nil && n.record.Durable
+	return isUnusable || isDurable || len(d.setAsideFrom(network)) > 0
 }
 
 // readResumable reads a network, and fails unless it is durable, has ended, and has valid peers.
@@ -114,8 +121,8 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		d.dirOf(network).RemoveIfUnused()
-		return nil, &problem.Error{Kind: problem.NotRunning,
-			Text: fmt.Sprintf("there is no network %q to resume", network), Hint: "gossip list-networks"}
+		reason := fmt.Sprintf("there is no network %q to resume", network)
+		return nil, d.nothingToResume(network, reason, "gossip list-networks")
 	case err != nil:
 		return nil, nameTaken(err)
 	}
@@ -125,15 +132,33 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 			"network, first run gossip stop-network -N "+network)
 	}
 	if !n.record.Durable {
-		return nil, &problem.Error{Kind: problem.NotRunning,
-			Text: fmt.Sprintf("network %q cannot be resumed: it was started without --durable", network),
-			Hint: "gossip start-network --durable -N " + network}
+		reason := fmt.Sprintf("network %q cannot be resumed: it was started without --durable", network)
+		return nil, d.nothingToResume(network, reason, "gossip start-network --durable -N "+network)
 	}
 	if err := n.record.CheckPeers(); err != nil {
 		return nil, problem.Wrap(err, "network %q cannot be resumed", network).
 			WithHint(n.dir.AbandonHint("correct the peers in " + n.dir.RecordPath() + ", or"))
 	}
 	return n, nil
+}
+
+// nothingToResume returns the error for a name without a durable network. If networks were set aside from that name,
+// the error names them, and their commands replace the given hint.
+func (d StateDir) nothingToResume(network, reason, hint string) error {
+	aside := d.setAsideFrom(network)
+	if len(aside) == 0 {
+		return &problem.Error{Kind: problem.NotRunning, Text: reason, Hint: hint}
+	}
+
+	var quoted []string
+	lines := []string{"to start an empty network instead, replace --resume with --durable; to resume the data:"}
+	for _, name := range aside {
+		quoted = append(quoted, strconv.Quote(name))
+		lines = append(lines, d.resumeCommand(name))
+	}
+	return &problem.Error{Kind: problem.NotRunning,
+		Text: fmt.Sprintf("%s; its earlier data was set aside as %s", reason, text.And(quoted)),
+		Hint: strings.Join(lines, "\n")}
 }
 
 // adoptSaved copies the peers and topics that the nodes of an ended network have saved into the state file. The new
@@ -175,18 +200,25 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 	}
 	for i := range rec.Nodes {
 		rec.Nodes[i].PID = 0
-		if o.MovePorts {
-			rec.Nodes[i].Addr = "" // a node without an address gets the port PortsOrigin + ID
-		}
 	}
 	n.resumeAccess(o)
 
 	if !o.MovePorts {
 		return nil
 	}
-	rec.PortsOrigin = o.PortsOrigin
 	rec.AnyPorts = o.PortsOrigin == 0
+	if !rec.AnyPorts {
+		n.movePorts(o.PortsOrigin)
+	}
 	return host.CheckPorts(o.PortsOrigin, rec.NextID-1)
+}
+
+// movePorts makes the next launch give each node the port origin + ID. An origin of 0 finds free ports.
+func (n *Network) movePorts(origin int) {
+	n.record.PortsOrigin = origin
+	for i := range n.record.Nodes {
+		n.record.Nodes[i].Addr = ""
+	}
 }
 
 func resumeHint(network string) string {

@@ -170,18 +170,36 @@ func (n *Network) canMoveTo(dir statedir.NetworkDir, status record.DataStatus) (
 
 // resumeAsideCommand returns the command line that resumes the network that n has displaced, under its new name.
 func (n *Network) resumeAsideCommand(earlier *Network, name string) string {
-	stateDirFlag := " --state-dir " + text.ShellWord(n.dir.Root)
-	defaultRoot, _ := statedir.DefaultRoot(os.Getenv)
-	if n.dir.Root == defaultRoot && os.Getenv("GOSSIP_STATE_DIR") == "" {
-		stateDirFlag = ""
-	}
-
-	command := "gossip start-network --resume -N " + name + " --ports-origin 0" + stateDirFlag
+	command := n.stateDir.resumeCommand(name)
 	mayShareSlices := len(n.record.Hosts) > 0 && n.record.Job == nil && len(earlier.record.Hosts) > 0
 	if mayShareSlices { // a slice runs one network at a time
-		return "gossip stop-network -N " + n.record.Network + stateDirFlag + "; " + command
+		return "gossip stop-network -N " + n.record.Network + n.stateDir.flag() + "; " + command
 	}
 	return command
+}
+
+// resumeCommand returns the command line that resumes a network whose ports another network may have taken.
+func (d StateDir) resumeCommand(network string) string {
+	return "gossip start-network --resume -N " + network + " --ports-origin 0" + d.flag()
+}
+
+// flag returns the flag that selects this directory, after a space. It returns "" for the default directory.
+func (d StateDir) flag() string {
+	defaultRoot, _ := statedir.DefaultRoot(os.Getenv)
+	if d.Path == defaultRoot && os.Getenv("GOSSIP_STATE_DIR") == "" {
+		return ""
+	}
+	return " --state-dir " + text.ShellWord(d.Path)
+}
+
+// setAsideFrom lists the networks that were set aside from a name, and have not been resumed since.
+func (d StateDir) setAsideFrom(network string) []string {
+	names, _ := statedir.Networks(d.Path)
+	d.Warn = nil // damage in other networks does not concern this command
+	return slices.DeleteFunc(names, func(name string) bool {
+		other, err := d.read(name)
+		return err != nil || other.record.SetAsideFrom != network
+	})
 }
 
 func (d StateDir) warnf(format string, args ...any) {

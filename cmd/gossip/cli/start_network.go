@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -39,16 +38,14 @@ topology, protocol and parameters of a real system; see gossip presets.
 --scenario FILE starts the network that a scenario file describes, but does not run the file's workload, such as its
 messages.
 
-Without --latency, CPU scheduling decides which copy of a message arrives first, so many deliveries do not
-take the shortest path.
-
-With --durable, the nodes keep their messages and shared state on disk. After a stop or a reboot, --resume restarts
-the network with that data and its saved settings. You can then raise --store-limit, and change --retain and --grace.
-If no network is saved yet, --durable --resume starts a new one, so a system service needs only one command.
+With --durable, the nodes keep their messages, shared state, peers and subscriptions on disk. After a stop or a reboot,
+--resume restarts the network with that data and its saved settings. You can then raise --store-limit, and change
+--retain and --grace. With --ports-origin 0, the nodes keep their ports while these are free. If no network is saved or
+was set aside, --durable --resume starts a new one, so a system service needs only one command.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
-` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: no network is saved, and none is described"},
+` + exitStatusWith(map[int]string{exitNotRunning: "with --resume: there is no network to resume"},
 			exitTimedOut, exitBusy),
 		Example: `  gossip start-network
   gossip start-network power-law -n 32 --plot network.png
@@ -127,7 +124,7 @@ func resumeOrStart(ctx context.Context, c *cli, opts *startNetworkOptions, args 
 	if err != nil {
 		return err
 	}
-	if stateDir.MayBeDurable(c.network) || !opts.describesNetwork(args) {
+	if stateDir.MayHaveSaved(ctx, c.network) || !opts.describesNetwork(args) {
 		return runResume(ctx, c, opts, args, started)
 	}
 
@@ -152,13 +149,13 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 		return err
 	}
 
-	var savedFaults []record.Fault
+	var before record.Network
 	network, damaged, err := stateDir.Resume(ctx, cluster.ResumeOptions{
 		StartOptions: opts.StartOptions,
 		MovePorts:    opts.network.IsGiven("ports-origin"),
 		SetAccess:    opts.network.IsGiven("open"),
 		Adjust: func(saved *record.Network) error {
-			savedFaults = slices.Clone(saved.Faults)
+			before = saved.Clone()
 			if err := opts.checkUnchanged(c, given, *saved); err != nil {
 				return err
 			}
@@ -173,7 +170,10 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
 		c.noteUnused("--open is ignored: the network uses TLS, and serves callers that have its key")
 	}
-	c.noteResumedFaults(savedFaults)
+	if hasMoved := network.Record().Nodes[0].Addr != before.Nodes[0].Addr; hasMoved && opts.PortsOrigin == 0 {
+		c.noteUnused("the saved ports are not all free, so the nodes have new ones; gossip list-nodes shows them")
+	}
+	c.noteResumedFaults(before.Faults)
 	for _, d := range damaged {
 		c.noteDamage(d.Node, d.What)
 	}
