@@ -62,13 +62,18 @@ func (n *Network) savedReports(ids []int) (reports map[int]*wire.Status, failure
 				continue // the record is newer, because it has started a later process
 			}
 
-			reports[id] = &wire.Status{Topics: file.Current.Topics}
-			for _, peer := range file.Current.Peers {
-				reports[id].Peers = append(reports[id].Peers, wire.PeerStatus{Peer: peer})
-			}
+			reports[id] = &wire.Status{Topics: file.Current.Topics, Peers: withoutLinks(file.Current.Peers)}
 		}
 	}
 	return reports, failures
+}
+
+// withoutLinks returns peers as a node would report them, but without the state of their links.
+func withoutLinks(peers []wire.Peer) (reported []wire.PeerStatus) {
+	for _, peer := range peers {
+		reported = append(reported, wire.PeerStatus{Peer: peer})
+	}
+	return reported
 }
 
 // adopt asks some nodes for their status, and copies their peers and topics into the record; see record.Network.Adopt.

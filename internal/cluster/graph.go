@@ -45,12 +45,28 @@ func (n *Network) components(ctx context.Context, ids []int) (parts [][]int, spl
 		return nil, false, err
 	}
 
+	parts, err = n.Components(infos)
+	return parts, countWithAny(parts, ids) > 1, err
+}
+
+// Components returns the connected components of the live nodes, for a caller that has the result of Nodes. Without a
+// membership, a silent node has the peers that Current gives it, so that a pause splits nothing.
+func (n *Network) Components(infos []NodeInfo) ([][]int, error) {
+	if !n.record.HasMembership() {
+		rec := n.RecordWith(infos)
+		infos = slices.Clone(infos)
+		for i, info := range infos {
+			if info.State.isSilent() {
+				infos[i].Status.Peers = withoutLinks(rec.Peers(info.ID))
+			}
+		}
+	}
+
 	g, err := graphOf(infos)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	parts = topology.Components(g)
-	return parts, countWithAny(parts, ids) > 1, nil
+	return topology.Components(g), nil
 }
 
 // countWithAny counts the components that have at least one of the given nodes.

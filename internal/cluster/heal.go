@@ -30,8 +30,7 @@ func (n *Network) Heal(ctx context.Context, words ...string) ([]record.Fault, er
 		if len(names) == 0 {
 			return !f.IsLinkSetting()
 		}
-		isFromStart := f.IsLinkSetting() && !f.IsInjected()
-		return slices.Contains(names, f.Name) || (slices.Contains(names, AllFaults) && !isFromStart)
+		return slices.Contains(names, f.Name) || (slices.Contains(names, AllFaults) && !f.IsFromStart())
 	})
 	if err == nil {
 		err = n.RepairLosses(ctx, healed)

@@ -147,7 +147,8 @@ func newFaultsCommand(c *cli) *cobra.Command {
 	return &cobra.Command{
 		Use:   "faults",
 		Short: "List the active faults (its help has the fault syntax)",
-		Long: "List the active faults of the network, each with the name that gossip heal accepts.\n\n" +
+		Long: "List the active faults of the network, each with the name that gossip heal accepts. The JSON\n" +
+			"also lists the link settings with which the network was started, which have no \"run\".\n\n" +
 			"gossip fault and gossip simulate --fault accept these kinds of fault:\n\n" +
 			text.Indent(fault.Help()) + "\n" + detailsMarker + exitStatus(exitNotRunning),
 		Example: "  gossip faults",
@@ -159,11 +160,11 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			}
 
 			rec := network.Record()
-			if len(rec.Faults) == 0 {
+			result := activeFaultsResult(newFaultsResult(rec, rec.Faults...))
+			if len(result.injected()) == 0 {
 				c.informUnlessJSON("no active faults")
 			}
-			result := newFaultsResult(rec, rec.Faults...)
-			return c.print(activeFaultsResult(result))
+			return c.print(result)
 		},
 	}
 }

@@ -31,16 +31,44 @@ func (r faultsResult) WriteText(p text.Page) error {
 	return nil
 }
 
-// activeFaultsResult lists the active faults. As text it is a table.
+// activeFaultsResult lists the active faults. Its JSON includes the link settings with which the network was started.
+// Its text has a table of the faults, and then a line with those settings.
 type activeFaultsResult faultsResult
 
 func (r activeFaultsResult) WriteText(p text.Page) error {
-	if len(r.Faults) == 0 {
+	err := r.writeTable(p)
+
+	var settings []string
+	for _, f := range r.Faults {
+		if f.IsFromStart() {
+			settings = append(settings, f.Text)
+		}
+	}
+	if len(settings) == 0 {
+		return err
+	}
+
+	if len(r.injected()) > 0 {
+		p.Printf("\n")
+	}
+	p.Printf("The network was started with %s.\n", text.Printable(text.And(settings)))
+	return err
+}
+
+// injected returns the faults without the link settings of the start.
+func (r activeFaultsResult) injected() []record.Fault {
+	return slices.DeleteFunc(slices.Clone(r.Faults), record.Fault.IsFromStart)
+}
+
+func (r activeFaultsResult) writeTable(p text.Page) error {
+	faults := r.injected()
+	if len(faults) == 0 {
 		return nil
 	}
+
 	var t text.Table
 	t.Row("NAME", "SINCE", "FAULT")
-	for _, f := range r.Faults {
+	for _, f := range faults {
 		t.Row(f.Name, injectionTime(f), f.TextWithNames(r.names))
 	}
 	return t.Write(p)

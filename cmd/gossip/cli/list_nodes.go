@@ -78,7 +78,7 @@ The table uses these marks:
                 the node has this Byzantine fault; see gossip help faults
 
 Below the table, the command reports active faults, members that nodes consider suspect or dead, and rejected
-messages and requests.
+messages and requests. It warns if the links among the live nodes leave the network split.
 
 --metrics adds the metrics that the protocol and the membership define, such as the size of a mesh and the
 fraction of it that Byzantine nodes hold. They are means over the honest nodes that respond, and the JSON also
@@ -102,7 +102,16 @@ has the values of each node. gossip help simulate-metrics defines them.
 			if withMetrics {
 				r.addMetrics()
 			}
-			return c.print(r, rec)
+			if err := c.print(r, rec); err != nil {
+				return err
+			}
+
+			if rec.HasMembership() { // its nodes may link to any member
+				return nil
+			}
+			parts, err := network.Components(nodes)
+			c.noteSplit(parts, len(parts) > 1)
+			return err
 		},
 	}
 
@@ -154,11 +163,14 @@ func (r listNodesResult) WriteText(p text.Page) error {
 	tableErr := r.writeTable(p)
 	opinionsErr := r.Opinions.WriteText(p)
 
-	var faultsErr error
-	if len(r.Faults) > 0 {
-		p.Printf("\nActive faults:\n")
-		faultsErr = activeFaultsResult(r.faultsResult).WriteText(p)
+	faults := activeFaultsResult(r.faultsResult)
+	if len(faults.Faults) > 0 {
+		p.Printf("\n")
 	}
+	if len(faults.injected()) > 0 {
+		p.Printf("Active faults:\n")
+	}
+	faultsErr := faults.WriteText(p)
 
 	r.writeRejected(p)
 	r.writeRefusals(p)

@@ -133,7 +133,7 @@ func (c *cli) noteDead(dead []int) {
 	}
 }
 
-// noteSplit warns if a change has split the network. It does so with -o json, too: nobody should miss this.
+// noteSplit warns if the network is split. It does so with -o json, too: nobody should miss this.
 func (c *cli) noteSplit(parts [][]int, split bool) {
 	if !split {
 		return

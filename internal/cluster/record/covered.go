@@ -16,6 +16,9 @@ type CoveredSetting struct {
 // setting with which the network was started, or one that an earlier release has recorded.
 func (f Fault) IsInjected() bool { return f.Run != 0 }
 
+// IsFromStart reports whether f is no fault, but a link setting with which the network was started.
+func (f Fault) IsFromStart() bool { return f.IsLinkSetting() && !f.IsInjected() }
+
 // settingIndex returns the index of a link setting in r.Faults, or -1.
 func (r *Network) settingIndex(name string) int {
 	return slices.IndexFunc(r.Faults, func(f Fault) bool { return f.IsLinkSetting() && f.Name == name })
