@@ -28,18 +28,18 @@ gossip() {
 }
 
 busy=11
-gossip start-network random 3 --seed 7 || {
+gossip start-network random 3 --seed 7 --latency 5ms || {
 	[ $? -eq $busy ]
-	gossip start-network random 3 --seed 7 --ports-origin 0
+	gossip start-network random 3 --seed 7 --latency 5ms --ports-origin 0
 }
-gossip send-message 1 "Hello World"
+gossip send-message 1 "Hello World" --wait
 gossip get-messages 10
 gossip trace "Hello World"
 gossip plot --message "Hello World" spread.svg
 gossip list-peers 4
 gossip remove-node 12
 gossip list-peers 4
-gossip send-message 1 "Goodbye"
+gossip send-message 1 "Goodbye" --wait
 gossip get-messages 4 unread -t
 gossip stop-network
 cat <<EOT

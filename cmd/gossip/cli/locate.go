@@ -25,6 +25,8 @@ type locateOptions struct {
 	ownedBy string // the node of --owned-by; empty without that flag
 	waits   bool
 	timeout time.Duration
+
+	hasTimeout bool // the user has given --timeout, so it is not extended
 }
 
 func newLocateCommand(c *cli) *cobra.Command {
@@ -63,6 +65,7 @@ disagreement is no error.
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			opts.query.Keys = args
+			opts.hasTimeout = cmd.Flags().Changed("timeout")
 			if err := checkWait(cmd.Flags(), opts.waits, opts.timeout); err != nil {
 				return err
 			}
@@ -114,6 +117,9 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	}
 
 	if opts.waits {
+		if rec := network.Record(); !opts.hasTimeout {
+			opts.timeout += observe.LatencyAllowance(rec, rec.Nodes[0].ID)
+		}
 		return awaitAgreement(ctx, c, network, ask, opts.timeout)
 	}
 	answers, err := ask(ctx, network)

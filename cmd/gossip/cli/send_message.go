@@ -26,8 +26,8 @@ live nodes have it.
 TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen.
 
 With --wait, the command reports how long the message took to reach all live nodes, or the fraction of them that
---coverage gives. The default --timeout is extended for protocols with long timers. If a fault has cut off too many
-nodes, the command fails at once, unless the fault has an end time or you give --timeout.
+--coverage gives. The default --timeout is extended for a long latency and for protocols with long timers. If a fault
+has cut off too many nodes, the command fails at once, unless the fault has an end time or you give --timeout.
 
 With --relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
 This applies to flood, the default protocol.

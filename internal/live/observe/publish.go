@@ -118,7 +118,7 @@ func prepareOrigin(ctx context.Context, network *cluster.Network, origin *client
 	if o.Wait == nil {
 		return nil, nil
 	}
-	return newWaiter(ctx, network, o)
+	return newWaiter(ctx, network, origin.Identity().Node, o)
 }
 
 // CheckText refuses a text that no node would accept.

@@ -52,6 +52,7 @@ type Traced struct {
 	names           nodename.Table
 	outsiders       []int // live nodes that have the message, but do not subscribe to its topic
 	silentOutsiders []int // live nodes that do not reply, and do not subscribe to the topic
+	isScheduled     bool  // see schedulerChoosesPaths
 }
 
 // Trace asks every live node for one message. The query is the ID or the text of the message; "" selects the latest
@@ -66,6 +67,7 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 	rec := network.Record()
 	t.names = rec.Names()
 	t.NodeNames = t.names.ByID()
+	t.isScheduled = schedulerChoosesPaths(rec)
 	if err != nil {
 		return t, err
 	}
@@ -136,7 +138,7 @@ func (t *Traced) NodesOnPaths() []int {
 	return slices.Sorted(maps.Keys(isOnPath))
 }
 
-// Notes says what the trace lacks.
+// Notes says what the trace lacks, and what may mislead its reader.
 func (t *Traced) Notes() (notes note.List) {
 	if len(t.Unanswered) > 0 {
 		notes.Add(note.Newf("%s alive but not responding, and counted as not reached", text.NodesAre(t.Unanswered)))
@@ -146,6 +148,9 @@ func (t *Traced) Notes() (notes note.List) {
 	}
 	if t.FromFirstArrival {
 		notes.Add(note.Newf("the origin's clock offset is unknown, so times are relative to the first arrival"))
+	}
+	if detours, applies := t.detourNote(); applies {
+		notes.Add(detours)
 	}
 	return notes
 }

@@ -51,10 +51,11 @@ type WaitOptions struct {
 	Coverage flags.Fraction // the fraction of the live nodes that must have the message
 	Timeout  time.Duration
 
-	// Patient says that Timeout is only a default, which the wait adapts to the protocol:
+	// Patient says that Timeout is only a default, which the wait adapts to the network:
 	//   - If messages can wait for timers, Timeout counts from the last time that a node had messages pending; see
 	//     wire.Status.Pending.
 	//   - If the protocol repairs losses only at long intervals, Timeout is extended by one such interval.
+	//   - Timeout is extended by the LatencyAllowance.
 	Patient bool
 	// AwaitsHeal keeps the wait going while any fault leaves nodes without a path, since another command may heal
 	// the fault. Without AwaitsHeal, only a fault with an end time keeps the wait going.
@@ -79,7 +80,7 @@ type Waiter struct {
 	awaitsTimers bool
 }
 
-func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (*Waiter, error) {
+func newWaiter(ctx context.Context, network *cluster.Network, origin int, o OriginOptions) (*Waiter, error) {
 	clients, dead, err := openClients(ctx, network, o.Topic)
 	if err != nil {
 		return nil, err
@@ -92,6 +93,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 	rec := network.Record()
 	if w.Patient {
 		w.adaptTimeout(rec)
+		w.Timeout += LatencyAllowance(rec, origin)
 	}
 
 	for _, c := range clients {

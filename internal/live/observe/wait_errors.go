@@ -117,7 +117,8 @@ func missedHint(protocol gossip.ProtocolInfo, several bool) string {
 		return fmt.Sprintf("protocol %s does not guarantee delivery, so the message may have died out; "+
 			"gossip trace shows how far it spread", protocol.Name)
 	case several:
-		return "the messages may still be spreading; gossip list-nodes shows how many each node has"
+		return "the messages may still be spreading, so try a longer --timeout; " +
+			"gossip list-nodes shows how many each node has"
 	}
-	return "the message may still be spreading; gossip trace shows its progress"
+	return "the message may still be spreading, so try a longer --timeout; gossip trace shows its progress"
 }
