@@ -151,10 +151,15 @@ func TestRollback(t *testing.T) {
 	require.ErrorIs(t, err, problem.TimedOut)
 	assert.ErrorContains(t, err, "could not be rolled back at node 1",
 		"nobody knows what it did, until it answers")
-	send(t, nodeOf(t, network, 1), unix.SIGCONT)
-	assert.Equal(t, before, edges(t, network))
 	opened, err := lab.Open(lab.name)
 	require.NoError(t, err)
-	rec.Nodes[0].Pending.Peers = "3"
-	assert.Equal(t, rec, opened.Record())
+	whileStalled := rec.Clone()
+	whileStalled.Nodes[0].Pending.Peers = "3"
+	assert.Equal(t, whileStalled, opened.Record())
+
+	send(t, nodeOf(t, network, 1), unix.SIGCONT)
+	assert.Equal(t, before, edges(t, network))
+	opened, err = lab.Open(lab.name)
+	require.NoError(t, err)
+	assert.Equal(t, rec, opened.Record(), "Open has sent the node what was pending")
 }

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/base/parallel"
 	"gossip/internal/model/fault"
 )
 
@@ -25,6 +26,11 @@ func (n *Network) withContinued(ctx context.Context, ids []int, end func(continu
 
 	err := n.update(ctx, func() error {
 		_ = n.signal(suspended, unix.SIGCONT) // a process that does not react is killed, which counts as a loss
+
+		// A handover needs links, and these may have changed or broken during the pause.
+		_, _ = n.inform(ctx, n.notInformed())
+		n.adoptWithPeers(ctx, suspended)
+		parallel.Each(suspended, func(id int) error { return n.awaitLinks(ctx, id, n.record.PeerIDs(id)) })
 		return nil
 	})
 	if err != nil {

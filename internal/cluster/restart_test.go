@@ -240,3 +240,21 @@ func TestARestartedNodeIsBoundLikeTheOthers(t *testing.T) {
 	network.lifeline.Close() // as when this process ends
 	eventually(t, "all nodes have ended", func() bool { return network.countAlive() == 0 })
 }
+
+// RestartNode alone does not continue a process, so the process cannot answer.
+func TestEndingALiveProcessWithoutAHandoverIsALoss(t *testing.T) {
+	t.Parallel()
+	ctx := within(t, patience)
+	network := newLab(t).start(t, 4)
+	send(t, nodeOf(t, network, 1), unix.SIGSTOP)
+	restart, err := network.RestartNode(ctx, 1)
+	require.NoError(t, err)
+	assert.True(t, restart.MessagesLost)
+
+	for id, signal := range map[int]unix.Signal{1: unix.SIGSTOP, 3: unix.SIGKILL} {
+		send(t, nodeOf(t, network, id), signal)
+		removal, err := network.RemoveNode(ctx, id, RemoveOptions{})
+		require.NoError(t, err)
+		assert.Equal(t, signal == unix.SIGSTOP, removal.MessagesLost, "after %v", signal)
+	}
+}

@@ -20,7 +20,7 @@ func TestStamped(t *testing.T) {
 		"Hi",
 		"Hi [03:42:09]",
 		"Hi [03:42:09 - 02/11/2026]",
-		"Nov 2, 2026 - 03:42:09 (UTC-0500): Hi",
+		"Nov 02, 2026 - 03:42:09 (UTC-0500): Hi",
 	} {
 		assert.Equal(t, want, stamped("Hi", at, form))
 	}

@@ -124,9 +124,11 @@ func TestStoredState1(t *testing.T) {
 
 func TestStoredState4AndJournal1(t *testing.T) {
 	t.Parallel()
-	run, _ := storedNetwork(t, "state-4")
+	run, dir := storedNetwork(t, "state-4")
 	run("start-network --resume --ports-origin 0")
-	nodes := run("list-nodes -o json")
+	code, nodes, stderr := execute(t, "list-nodes", "-o", "json", "-N", "stored", "--state-dir", filepath.Dir(dir))
+	require.Equal(t, exitDone, code, stderr)
+	assert.Equal(t, "warning: the network is now split into 3 components:\n  1, 2\n  3\n  4\n", stderr)
 	for path, want := range map[string]string{
 		"protocol": "hybrid", "params.fanout": "2", "faults.*.fault": "latency 1ms",
 		"nodes.*.peers": "[2],[1],[],[]", "nodes.*.messages": "3,3,3,3",
@@ -322,4 +324,14 @@ func TestStoredState7(t *testing.T) {
 	state, err := os.ReadFile(filepath.Join(dir, "network.json"))
 	require.NoError(t, err)
 	assert.Equal(t, "6", field(t, string(state), "format"), "earlier releases can open it again")
+}
+
+// The state file has a line without subscriptions. Only the nodes' own files have the clients' changes.
+func TestStoredPeersAndSubscriptions1(t *testing.T) {
+	t.Parallel()
+	run, _ := storedNetwork(t, "saved-1")
+	run("start-network --resume --ports-origin 0")
+	assert.Equal(t, "[3],[3],[1,2]", field(t, run("list-nodes -o json"), "nodes.*.peers"))
+	assert.Equal(t, "[2]", field(t, run("list-topics -o json"), "topics.*.subscribers"))
+	assert.Equal(t, "hello", field(t, run("get-messages 2 -o json"), "messages.*.text"))
 }

@@ -44,7 +44,9 @@ func NewLists(peers []wire.Peer, topics []string) Lists {
 	}
 	slices.SortFunc(lists.Peers, func(a, b wire.Peer) int { return cmp.Compare(a.ID, b.ID) })
 
-	lists.Topics = slices.Compact(slices.Sorted(slices.Values(topics)))
+	lists.Topics = slices.Clone(topics)
+	slices.Sort(lists.Topics)
+	lists.Topics = slices.Compact(lists.Topics)
 	return lists
 }
 

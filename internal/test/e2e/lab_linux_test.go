@@ -128,13 +128,16 @@ func (l *lab) await(line, text string) {
 }
 
 // kill kills nodes, and waits for their end.
-func (l *lab) kill(ids ...int) {
+func (l *lab) kill(ids ...int) { l.end(unix.SIGKILL, ids...) }
+
+// end sends nodes a signal, and waits for their end.
+func (l *lab) end(signal unix.Signal, ids ...int) {
 	network := l.network()
 	rec := network.Record()
 	for _, id := range ids {
 		node, err := rec.Node(id)
 		require.NoError(l, err)
-		require.NoError(l, unix.Kill(node.PID, unix.SIGKILL))
+		require.NoError(l, unix.Kill(node.PID, signal))
 	}
 	require.Eventually(l, func() bool { return !slices.ContainsFunc(ids, network.Alive) },
 		time.Minute, time.Millisecond)

@@ -62,7 +62,7 @@ type modelNode struct {
 
 	isDead    bool
 	isCrashed bool // a fault has ended it, so heal restarts it
-	isChanged bool // a client has changed this process, which kill -9 may undo
+	isChanged bool // a client has changed this process, which kill -9 may undo unless it is durable
 }
 
 var mainTopologies = []string{"circular", "random-regular", "power-law 2", "turan 3"}
@@ -199,6 +199,13 @@ func (m *model) isDispensable(id int) bool {
 		}
 	}
 	return len(others) >= 2
+}
+
+// canHandOver reports whether a node has a link to a live peer that takes every message.
+func (m *model) canHandOver(id int) bool {
+	return slices.ContainsFunc(m.live(), func(peer int) bool {
+		return m.hasEdge(id, peer) && len(m.nodes[peer].topics) == len(m.topics)
+	})
 }
 
 func (m *model) endProcess(id int) {

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sys/unix"
 )
 
 func pick[T any](m *model, from []T) T { return from[m.random.IntN(len(from))] }
@@ -15,7 +17,7 @@ func (m *model) step() {
 	kinds := []func(live, other int) bool{
 		m.sendAndWait, m.sendAndWait, m.sayNew, m.sayRelay, m.sayRemove, m.sayRemove, m.sayConnect, m.saySubscribe,
 		m.changeEdge, m.changeTopic, m.changeLatency, m.addNode, m.removeNode, m.restartNodes, m.restructure,
-		m.crash, m.killNode, m.heal, m.pauseDuringChange, m.resume,
+		m.crash, m.killNode, m.heal, m.pauseDuringChange, m.pauseAndRestart, m.pauseAndRemove, m.resume, m.signalAll,
 	}
 	for isDone := false; !isDone; {
 		isDone = pick(m, kinds)(pick(m, m.live()), pick(m, m.ids()))
@@ -173,8 +175,10 @@ func (m *model) addNode(peer, _ int) bool {
 	return true
 }
 
+func (m *model) isRemovable(id int) bool { return len(m.nodes) > 4 && m.isDispensable(id) }
+
 func (m *model) removeNode(_, id int) bool {
-	if len(m.nodes) <= 4 || !m.isDispensable(id) {
+	if !m.isRemovable(id) {
 		return false
 	}
 	rewires := m.random.IntN(2) == 0
@@ -195,21 +199,42 @@ func (m *model) removeNode(_, id int) bool {
 	return true
 }
 
-// restartNodes restarts a node, and then a second one if that cannot lose a message either.
+// restartNodes restarts a node, and a second one if that cannot lose a message either.
 func (m *model) restartNodes(first, second int) bool {
-	line := ""
-	for _, id := range slices.Compact([]int{first, second}) {
-		if m.isDurable || m.isDispensable(id) {
-			m.endProcess(id)
-			m.startProcess(id)
-			m.spread()
-			line += fmt.Sprint(" ", id)
+	ids := m.planRestarts(slices.Compact([]int{first, second}))
+	if len(ids) > 0 {
+		m.change(nil, "restart-node %s", list(ids))
+	}
+	return len(ids) > 0
+}
+
+// planRestarts restarts in the model those of the candidates that can lose no message, the dead ones first. A node
+// whose handover may fail is the last one. It returns the restarted nodes in the order of the candidates.
+func (m *model) planRestarts(candidates []int) []int {
+	isDead := func(id int) bool { return m.nodes[id].isDead }
+	dead := slices.DeleteFunc(slices.Clone(candidates), func(id int) bool { return !isDead(id) })
+	live := slices.DeleteFunc(slices.Clone(candidates), isDead)
+
+	isRestarted := set[int]{}
+	for _, id := range slices.Concat(dead, live) {
+		if !m.isDurable && !m.isDispensable(id) {
+			continue
+		}
+		mayFail := !m.isDurable && !isDead(id) && !m.canHandOver(id)
+
+		m.endProcess(id)
+		m.startProcess(id)
+		m.spread()
+		isRestarted[id] = true
+		if mayFail {
+			break
 		}
 	}
-	if line != "" {
-		m.change(nil, "restart-node%s", line)
-	}
-	return line != ""
+	return slices.DeleteFunc(slices.Clone(candidates), func(id int) bool { return !isRestarted[id] })
+}
+
+func list(ids []int) string {
+	return strings.Join(strings.Fields(strings.Trim(fmt.Sprint(ids), "[]")), ",")
 }
 
 func (m *model) restructure(_, _ int) bool {
@@ -233,7 +258,8 @@ func (m *model) crash(id, _ int) bool {
 }
 
 func (m *model) killNode(id, _ int) bool {
-	if m.nodes[id].isChanged || !m.isDispensable(id) {
+	forgetsChange := m.nodes[id].isChanged && !m.isDurable
+	if forgetsChange || !m.isDispensable(id) {
 		return false
 	}
 	m.Log("kill -9 of node", id)
@@ -259,16 +285,56 @@ func (m *model) pauseDuringChange(paused, other int) bool {
 	return true
 }
 
+// pauseAndRestart pauses all nodes that it then restarts, so their messages survive only if paused nodes hand over.
+func (m *model) pauseAndRestart(_, _ int) bool {
+	live := m.live()
+	ids := m.planRestarts(m.ids())
+	paused := slices.DeleteFunc(live, func(id int) bool { return !slices.Contains(ids, id) })
+	if len(ids) == 0 {
+		return false
+	}
+
+	if len(paused) > 0 {
+		m.change(nil, "fault pause %s", list(paused))
+	}
+	m.change(nil, "restart-node %s", list(ids))
+	return true
+}
+
+func (m *model) pauseAndRemove(id, _ int) bool {
+	if !m.isRemovable(id) {
+		return false
+	}
+	m.change(nil, "fault pause %d", id)
+	return m.removeNode(id, id)
+}
+
 func (m *model) resume(_, _ int) bool {
 	if !m.isDurable {
 		return false
 	}
-	var resumed struct{ Nodes []listedNode }
 	m.change(nil, "stop-network")
+	m.resumeEnded()
+	return true
+}
+
+// signalAll ends all processes at once, as systemd or a power failure does.
+func (m *model) signalAll(_, _ int) bool {
+	if !m.isDurable {
+		return false
+	}
+	signal := pick(m, []unix.Signal{unix.SIGTERM, unix.SIGKILL})
+	m.Log(unix.SignalName(signal), "to all nodes")
+	m.end(signal, m.live()...)
+	m.resumeEnded()
+	return true
+}
+
+func (m *model) resumeEnded() {
+	var resumed struct{ Nodes []listedNode }
 	m.change(&resumed, "start-network --resume --ports-origin 0")
 	for _, node := range resumed.Nodes {
 		m.nodes[node.ID].addr = node.Addr
 		m.startProcess(node.ID)
 	}
-	return true
 }

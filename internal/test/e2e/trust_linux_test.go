@@ -33,6 +33,7 @@ func TestTrust(t *testing.T) {
 	for name, test := range map[string]func(*lab){
 		"another user tries every verb": (*lab).strangerTriesEveryVerb,
 		"another user takes a port":     (*lab).strangerTakesAPort,
+		"root uses another's network":   (*lab).rootUsesAnothersNetwork,
 		"forged relays":                 (*lab).forgedRelays,
 		"few files":                     (*lab).fewFiles,
 		"a peer lies":                   (*lab).peerLies,
@@ -116,6 +117,33 @@ func (l *lab) strangerTakesAPort() {
 	heard, _ := io.ReadAll(conn)
 	assert.NotContains(l, string(heard), "/SYNC")
 	assert.Contains(l, l.do("logs 1"), "another user has the port")
+}
+
+// Root can change and stop the network, but every file stays with the owner, and no link is followed.
+func (l *lab) rootUsesAnothersNetwork() {
+	l.needRoot()
+	l.start("line -n 2 --durable")
+	dir := filepath.Join(l.dir, l.name)
+	require.NoError(l, exec.Command("chown", "-R", fmt.Sprint(nobody), dir).Run())
+
+	rootsFile := filepath.Join(l.dir, "of-root")
+	require.NoError(l, os.WriteFile(rootsFile, []byte("secret"), 0o600))
+	require.NoError(l, os.Symlink(rootsFile, filepath.Join(dir, "network.json.new")))
+
+	const refusal = "belongs to another user (ID 65534)"
+	assert.Contains(l, l.fails(1, "restart-node 2"), refusal)
+	assert.Contains(l, l.fails(1, "add-node --peers 1"), refusal)
+	l.do("fault partition 2")
+	l.do("stop-network")
+	assert.Contains(l, l.fails(1, "start-network --resume"), refusal)
+	assert.Contains(l, l.fails(1, "start-network --ports-origin 0"), refusal)
+
+	ofRoot, err := exec.Command("find", dir, rootsFile, "-user", "root").Output()
+	require.NoError(l, err)
+	assert.Equal(l, rootsFile+"\n", string(ofRoot))
+	content, err := os.ReadFile(rootsFile)
+	require.NoError(l, err)
+	assert.Equal(l, "secret", string(content))
 }
 
 func (l *lab) forgedRelays() {
