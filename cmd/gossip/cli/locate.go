@@ -117,7 +117,8 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	}
 
 	if opts.waits {
-		if rec := network.Record(); !opts.hasTimeout {
+		if !opts.hasTimeout {
+			rec := network.Record()
 			opts.timeout += observe.LatencyAllowance(rec, rec.Nodes[0].ID)
 		}
 		return awaitAgreement(ctx, c, network, ask, opts.timeout)

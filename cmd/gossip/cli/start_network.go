@@ -40,8 +40,8 @@ messages.
 
 With --durable, the nodes keep their messages, shared state, peers and subscriptions on disk. After a stop or a reboot,
 --resume restarts the network with that data and its saved settings. You can then raise --store-limit, and change
---retain and --grace. With --ports-origin 0, the nodes keep their ports while these are free. If no network is saved or
-was set aside, --durable --resume starts a new one, so a system service needs only one command.
+--retain and --grace. With --ports-origin 0, the nodes keep their ports while these are free. If no network of that name is
+saved or set aside, --durable --resume starts a new one, so a system service needs only one command.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
