@@ -58,7 +58,7 @@ func (n *Network) savedReports(ids []int) (reports map[int]*wire.Status, failure
 		failures = append(failures, onHost.Failures...)
 		for id, file := range onHost.Files {
 			node, _ := n.record.Node(id)
-			if file.StartID != n.record.StartID || file.PID != node.PID {
+			if !file.IsOf(n.record.StartID, node.PID) {
 				continue // the record is newer, because it has started a later process
 			}
 

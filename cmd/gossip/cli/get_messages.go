@@ -125,7 +125,7 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 		return err
 	}
 	defer reply.Close()
-	if isBehind { // the note follows the result
+	if isBehind { // deferred, so that the note follows the result
 		defer c.note("node %d has not caught up with its peers yet, so more messages may follow", opts.node)
 	}
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -40,8 +41,8 @@ messages.
 
 With --durable, the nodes keep their messages, shared state, peers and subscriptions on disk. After a stop or a reboot,
 --resume restarts the network with that data and its saved settings. You can then raise --store-limit, and change
---retain and --grace. With --ports-origin 0, the nodes keep their ports while these are free. If no network of that name is
-saved or set aside, --durable --resume starts a new one, so a system service needs only one command.
+--retain and --grace. With --ports-origin 0, the nodes keep their ports while these are free. If no network of that name
+is saved or set aside, --durable --resume starts a new one, so a system service needs only one command.
 
 To run the nodes on several machines, use --slices or --on nomad; see gossip help slice.
 
@@ -170,7 +171,8 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
 		c.noteUnused("--open is ignored: the network uses TLS, and serves callers that have its key")
 	}
-	if hasMoved := network.Record().Nodes[0].Addr != before.Nodes[0].Addr; hasMoved && opts.PortsOrigin == 0 {
+	hasSameAddr := func(a, b record.Node) bool { return a.Addr == b.Addr }
+	if opts.PortsOrigin == 0 && !slices.EqualFunc(before.Nodes, network.Record().Nodes, hasSameAddr) {
 		c.noteUnused("the saved ports are not all free, so the nodes have new ones; gossip list-nodes shows them")
 	}
 	c.noteResumedFaults(before.Faults)

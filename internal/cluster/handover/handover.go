@@ -96,6 +96,9 @@ func (in *Handover) Log() io.Writer {
 // AwaitTurn before it runs the node.
 func (in *Handover) IsSuccessor() bool { return in.info.Before.PID != 0 }
 
+// Predecessor returns the record of the node with the process that this one replaces.
+func (in *Handover) Predecessor() record.Node { return in.info.Before }
+
 // IsFounder reports whether this process starts together with all other nodes, and has lost no journal.
 func (in *Handover) IsFounder() bool { return in.info.Founder }
 

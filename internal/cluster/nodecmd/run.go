@@ -10,13 +10,17 @@ import (
 	"net"
 	"os"
 	"runtime/debug"
+	"slices"
 	"syscall"
 
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/version"
 	"gossip/internal/cluster/handover"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/wire"
 	"gossip/internal/real/node"
+	"gossip/internal/real/saved"
 )
 
 // gcNode is the GOGC of a node: by how many percent its heap may grow before garbage is collected. A node keeps nearly
@@ -170,6 +174,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 		if o.Peers, err = in.AwaitTurn(ctx); err != nil {
 			return err
 		}
+		o.keepLateChanges(in.Predecessor())
 	}
 	o.Seed = in.Seed()
 	o.NotBefore = in.Now()
@@ -203,6 +208,27 @@ func (o *Options) runSpawned(ctx context.Context) error {
 		return err // a signal has ended the node
 	}
 	return errors.Join(context.Cause(ctx), err) // if abandon has ended the node, the cause of ctx says why
+}
+
+// keepLateChanges applies the subscriptions and the removals of peers that the previous process of a durable node has
+// acknowledged after the starter had asked it.
+func (o *Options) keepLateChanges(previous record.Node) {
+	if o.DurableDir == "" {
+		return
+	}
+	file, err := saved.Read(o.DurableDir, o.ID)
+	if err != nil || !file.IsOf(o.StartID, previous.PID) {
+		return
+	}
+
+	o.Topics = previous.TopicsAfterPending(file.Current.Topics)
+	if o.Protocol.HasMembership() {
+		return
+	}
+	o.Peers = slices.DeleteFunc(o.Peers, func(p wire.Peer) bool {
+		isSaved := slices.ContainsFunc(file.Current.Peers, func(other wire.Peer) bool { return other.ID == p.ID })
+		return !isSaved && !previous.Pending.HasPeer(p.ID)
+	})
 }
 
 // inheritFrom takes the port, the log, the peers, the keys and the data of a spawned node from its starter. It returns

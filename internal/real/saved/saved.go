@@ -30,6 +30,9 @@ type File struct {
 	Current Lists `json:"current"` // what the process has now
 }
 
+// IsOf reports whether the given process wrote the file.
+func (f File) IsOf(startID string, pid int) bool { return f.StartID == startID && f.PID == pid }
+
 // Lists has the peers and the subscriptions of a node.
 type Lists struct {
 	Peers  []wire.Peer `json:"peers,omitempty"`  // ascending by ID, and without conditions; none with a membership

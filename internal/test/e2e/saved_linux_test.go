@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/client"
 	"gossip/internal/test/testenv"
@@ -22,6 +23,7 @@ func TestSavedLists(t *testing.T) {
 		"all get SIGTERM":            func(l *lab) { l.allGetSignal(unix.SIGTERM) },
 		"all get SIGKILL":            func(l *lab) { l.allGetSignal(unix.SIGKILL) },
 		"one is killed":              (*lab).changedNodeIsKilled,
+		"it restarts meanwhile":      (*lab).clientSubscribesDuringRestart,
 		"a resume fails":             (*lab).resumeFailsAfterChanges,
 		"the nodes run on slices":    (*lab).changedNodesRunOnSlices,
 		"a file is damaged":          (*lab).savedFileIsDamaged,
@@ -84,6 +86,26 @@ func (l *lab) changedNodeIsKilled() {
 	l.do("unsubscribe 1 new")
 	l.do("restart-node 1")
 	assert.Empty(l, l.status(1).Topics)
+}
+
+// The client subscribes until the old process refuses, which is long after the command has asked that process.
+func (l *lab) clientSubscribesDuringRestart() {
+	l.start("line -n 2 --durable")
+	c := l.client(1)
+	restart := l.command("restart-node 1")
+	require.NoError(l, restart.Start())
+
+	var acknowledged []string
+	for i := range gossip.MaxTopics {
+		topic := fmt.Sprint("topic-", i)
+		if c.Subscribe(testenv.Patience(l.T), []string{topic}) != nil {
+			break
+		}
+		acknowledged = append(acknowledged, topic)
+	}
+
+	require.NoError(l, restart.Wait())
+	assert.Subset(l, l.status(1).Topics, acknowledged)
 }
 
 // The processes of the failed resume have replaced the files.
