@@ -63,7 +63,8 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		report.Node = id
 		report.Addr = node.Addr
 		report.PID = node.PID
-		report.Unreachable = info.Down
+		isOnlySeparated := func(peer int) bool { return n.record.Conditions(id, peer).Separated && n.shouldReply(peer) }
+		report.Unreachable = slices.DeleteFunc(info.Down, isOnlySeparated)
 		if n.record.HasMembership() {
 			report.Peers = info.Peers
 		}

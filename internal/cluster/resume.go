@@ -112,7 +112,7 @@ func (d StateDir) MayHaveSaved(ctx context.Context, network string) bool {
 	n, err := d.read(network)
 	isUnusable := err != nil && !errors.Is(err, fs.ErrNotExist)
 	isDurable := err == nil && n.record.Durable
-	return isUnusable || isDurable || len(d.setAsideFrom(network)) > 0
+	return isUnusable || isDurable || len(d.SetAsideFrom(network)) > 0
 }
 
 // readResumable reads a network, and fails unless it is durable, has ended, and has valid peers.
@@ -145,7 +145,7 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 // nothingToResume returns the error for a name without a durable network. If networks were set aside from that name,
 // the error names them, and their commands replace the given hint.
 func (d StateDir) nothingToResume(network, reason, hint string) error {
-	aside := d.setAsideFrom(network)
+	aside := d.SetAsideFrom(network)
 	if len(aside) == 0 {
 		return &problem.Error{Kind: problem.NotRunning, Text: reason, Hint: hint}
 	}

@@ -192,8 +192,8 @@ func (d StateDir) flag() string {
 	return " --state-dir " + text.ShellWord(d.Path)
 }
 
-// setAsideFrom lists the networks that were set aside from a name, and have not been resumed since.
-func (d StateDir) setAsideFrom(network string) []string {
+// SetAsideFrom lists the networks that were set aside from a name, and have not been resumed since.
+func (d StateDir) SetAsideFrom(network string) []string {
 	names, _ := statedir.Networks(d.Path)
 	d.Warn = nil // damage in other networks does not concern this command
 	return slices.DeleteFunc(names, func(name string) bool {

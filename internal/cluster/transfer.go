@@ -121,15 +121,18 @@ func (n *Network) warnIfIncomplete(ctx context.Context, node record.Node) {
 
 	info := n.snapshot(ctx, node)
 	peers := slices.DeleteFunc(info.Peers, func(id int) bool { return n.CheckNode(id) != nil })
+	isSeparated := func(peer int) bool { return n.record.Conditions(node.ID, peer).Separated }
 	dropsPackets := func(peer int) bool {
 		to, from := n.record.Conditions(node.ID, peer), n.record.Conditions(peer, node.ID)
-		return to.Loss > 0 || from.Loss > 0 || to.Separated || n.record.Conduct(peer).Forwarding() != gossip.Honest
+		return to.Loss > 0 || from.Loss > 0 || n.record.Conduct(peer).Forwarding() != gossip.Honest
 	}
 
 	var obstacle string
 	switch {
 	case info.Full:
 		obstacle = "its store is full"
+	case slices.ContainsFunc(peers, isSeparated):
+		obstacle = "a partition separates it from a peer until gossip heal"
 	case slices.ContainsFunc(peers, dropsPackets):
 		obstacle = "its links lose packets"
 	default:

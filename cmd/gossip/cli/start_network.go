@@ -157,6 +157,10 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 		SetAccess:    opts.network.IsGiven("open"),
 		Adjust: func(saved *record.Network) error {
 			before = saved.Clone()
+			for _, name := range stateDir.SetAsideFrom(c.network) {
+				c.noteUnused("an earlier network %q was set aside with its data; to resume that one, use -N %s",
+					c.network, name)
+			}
 			if err := opts.checkUnchanged(c, given, *saved); err != nil {
 				return err
 			}

@@ -55,7 +55,7 @@ func schedulerChoosesPaths(rec record.Network) bool {
 func (t *Traced) detourNote() (_ note.Note, applies bool) {
 	const clearExcess = 2 // in hops
 
-	if !t.isScheduled {
+	if !t.isScheduled || t.wasFetchedAgain() {
 		return note.Note{}, false
 	}
 	neighbors := t.crossedLinks()
@@ -67,6 +67,20 @@ func (t *Traced) detourNote() (_ note.Note, applies bool) {
 	return note.Newf("the message took up to %d hops where %d would do, because the links have no latency and the CPU "+
 		"scheduler chose the paths; to see what the graph does, start the network with --latency 5ms",
 		t.LDH, needed), true
+}
+
+// wasFetchedAgain reports whether a node has lost the message and got it again, as after a restart. Its hop then no
+// longer fits those of the nodes that it had passed the message to.
+func (t *Traced) wasFetchedAgain() bool {
+	hops := make(map[int]int)
+	for _, delivery := range t.Deliveries {
+		hops[delivery.Node] = delivery.Hop
+	}
+
+	return slices.ContainsFunc(t.Deliveries, func(delivery Copy) bool {
+		senderHop, isKnown := hops[delivery.From]
+		return isKnown && delivery.Hop != senderHop+1
+	})
 }
 
 // crossedLinks returns the neighbors of each node, by the links that any recorded copy has crossed. Unlike the nodes'

@@ -62,6 +62,11 @@ func TestDetoursGetANote(t *testing.T) {
 
 	assert.Empty(t, traced(1, 2, 3, 5).Notes(), "one hop too many is no clear excess")
 
+	restarted := traced(1, 5)
+	restarted.Live[1].Arrivals[0].Path = gossip.NewPath([]gossip.NodeID{1, 2, 3, 2})
+	restarted.Summary = Summarize(1, restarted.Live)
+	assert.Empty(t, restarted.Notes(), "a restart has changed the hops")
+
 	delayed := traced(1, 5)
 	delayed.isScheduled = false
 	assert.Empty(t, delayed.Notes())

@@ -25,6 +25,9 @@ func (c Config) checkJournal() error {
 	file, err := os.OpenFile(journal.Path(c.DurableDir, c.ID), os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) { // a missing journal is fine if its directory exists
 		_, err = os.Stat(c.DurableDir)
+		if errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("the directory %s for the journal does not exist; create it first", c.DurableDir)
+		}
 		return err
 	}
 	if err != nil {
