@@ -6,6 +6,7 @@
 //	incident    says who believed that live members were dead
 //	diagnosis   finds the culprit of an incident in the logs of real agents
 //	render      draws graphs and plots
+//	replay      prints a trace as text, with a summary
 //	reproduce   compares the simulator with published results
 //	advise      recommends a protocol; advise/tuning tunes swim, and advise/spreadtime predicts rounds
 package study

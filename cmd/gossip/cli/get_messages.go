@@ -168,7 +168,7 @@ func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *c
 	err := reply.EachMessage(ctx, func(m client.Message) {
 		count++
 		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.timeRepeats)
-		p.Printf("\n• %s%s\n", line, observe.MessageSuffix(m.Topic, m.IsUrgent))
+		p.Printf("\n• %s%s\n", line, text.MessageSuffix(m.Topic, m.IsUrgent))
 		for path := range m.SelectPaths(o.selection()) {
 			p.Printf("  ↳ %s\n", strings.Join(observe.PathLines(p, path), "\n    "))
 		}

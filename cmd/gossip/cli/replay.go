@@ -6,36 +6,30 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"net/url"
 	"os"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
-	"gossip/internal/core/gossip"
-	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/replay"
 	"gossip/internal/web"
 )
 
 const createTraceHint = "create a trace with gossip simulate --trace FILE or gossip judge --trace FILE"
 
 type replayOptions struct {
-	file        string
-	plain       bool
-	webUI       webUIFlags
-	from, until string   // the values of --from and --until; empty for the start and the end of the trace
-	nodes       []string // the values of --node, each a list of nodes
-	message     int      // the number of the message that the summary reports on, from 1
+	replay.Selection
+	file  string
+	plain bool
+	webUI webUIFlags
 }
 
 func newReplayCommand(c *cli) *cobra.Command {
@@ -72,13 +66,13 @@ value. --node then also accepts the program's names for its nodes: n0 is node 1.
 
 	fs := cmd.Flags()
 	fs.BoolVar(&opts.plain, "plain", false, "print the events as text instead of opening the web UI")
-	fs.Var(flags.Text(&opts.from, "", "a time or a round number"), "from",
+	fs.Var(flags.Text(&opts.From, "", "a time or a round number"), "from",
 		"skip events before this `time`, like 12ms, or before this round in a synchronous run")
-	fs.Var(flags.Text(&opts.until, "", "a time or a round number"), "until",
+	fs.Var(flags.Text(&opts.Until, "", "a time or a round number"), "until",
 		"stop at this `time`, like 50ms, or after this round in a synchronous run")
-	fs.StringArrayVar(&opts.nodes, "node", nil,
+	fs.StringArrayVar(&opts.Nodes, "node", nil,
 		"print only events at these `nodes` or on their links, like 3,7 or Berlin")
-	fs.Var(flags.Int(&opts.message, 1, 1, settings.MaxMessages), "message",
+	fs.Var(flags.Int(&opts.Message, 1, 1, settings.MaxMessages), "message",
 		"`number` of the message whose coverage the summary reports")
 	opts.webUI.addTo(fs)
 	registerCompletions(cmd, map[string]completer{"node": completeTracedNodes})
@@ -86,7 +80,7 @@ value. --node then also accepts the program's names for its nodes: n0 is node 1.
 }
 
 func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
-	opts.nodes = slices.DeleteFunc(opts.nodes, func(list string) bool { return list == "" })
+	opts.Nodes = slices.DeleteFunc(opts.Nodes, func(list string) bool { return list == "" })
 
 	file, err := openTrace(ctx, opts.file)
 	if err != nil {
@@ -143,14 +137,14 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 			return opts.webUI.open(ctx, c, web.Options{Trace: opts.file}, url.Values{"show": {"replay"}})
 		}
 	}
-	return replayPlain(ctx, c, file, opts)
+	return replay.Print(ctx, file, replay.Options{Selection: opts.Selection, Page: c.page(), AsJSON: c.wantsJSON()})
 }
 
 // wantsWebUI reports whether the flags and the terminal call for the web UI. The web UI supports neither the filters
 // nor --message, so these flags imply --plain.
 func (o *replayOptions) wantsWebUI(c *cli) bool {
-	hasFilter := o.from != "" || o.until != "" || len(o.nodes) > 0
-	if o.plain || hasFilter || o.message != 1 {
+	hasFilter := o.From != "" || o.Until != "" || len(o.Nodes) > 0
+	if o.plain || hasFilter || o.Message != 1 {
 		return false
 	}
 	return o.webUI.given() || (c.outTerminal && !c.wantsJSON())
@@ -195,105 +189,4 @@ func skipAllRecords(ctx context.Context, reader *trace.Reader) error {
 		}
 	}
 	return ctx.Err()
-}
-
-// nodeIDs returns the nodes that the values of --node name.
-func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err error) {
-	for _, list := range o.nodes {
-		if h.Judged != nil {
-			if list, err = replaceProgramNames(list, h); err != nil {
-				return nil, err
-			}
-		}
-
-		ids, err := h.FindAll(list)
-		// NodesHint is about a running network, and a replay has none, so replace the hint.
-		if problem.HintOf(err) == text.NodesHint {
-			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
-		}
-		if err != nil {
-			return nil, problem.AsUsage(err)
-		}
-
-		for _, id := range ids {
-			if id > h.NumNodes {
-				return nil, problem.Usagef("--node %d: node IDs range from 1 to %d", id, h.NumNodes)
-			}
-			nodes = append(nodes, gossip.NodeID(id))
-		}
-	}
-	return nodes, nil
-}
-
-// window parses --from, --until and --node, and checks them and --message against the trace.
-func (o *replayOptions) window(h *trace.Header) (w replayWindow, err error) {
-	w = replayWindow{until: math.MaxInt64}
-	if o.from != "" {
-		if w.from, err = parseTraceTime(h, o.from); err != nil {
-			return w, problem.Usagef("--from: %v", err)
-		}
-	}
-	if o.until != "" {
-		if w.until, err = parseTraceTime(h, o.until); err != nil {
-			return w, problem.Usagef("--until: %v", err)
-		}
-	}
-	if w.from > w.until {
-		return w, problem.Usagef("--from %s is after --until %s", o.from, o.until)
-	}
-
-	if w.nodes, err = o.nodeIDs(h); err != nil {
-		return w, err
-	}
-	if o.message > max(h.Messages, 1) { // the default, 1, is valid even for a run without messages
-		return w, problem.Usagef("--message %d: the run had %s", o.message,
-			text.Amount(h.Messages, "message"))
-	}
-	return w, nil
-}
-
-// parseTraceTime parses a time that the user typed: a round number if the run is synchronous, or else a duration.
-func parseTraceTime(h *trace.Header, text string) (time.Duration, error) {
-	if h.Synchronous {
-		const maxTime = 1 << 62 // in nanoseconds; the limit keeps the time of the round from overflowing
-		digits, ok := param.NormalizeInteger(text)
-		round, err := strconv.ParseInt(digits, 10, 64)
-		if !ok || err != nil || round < 0 || round > maxTime/h.RoundNS {
-			return 0, fmt.Errorf("%q must be a round number, because the run is synchronous", text)
-		}
-		return time.Duration(round * h.RoundNS), nil
-	}
-
-	d, err := time.ParseDuration(text)
-	if err != nil || d < 0 {
-		return 0, fmt.Errorf("%q must be a time since the start, like 12ms or 1.5s", text)
-	}
-	return d, nil
-}
-
-// replayPlain prints the records of a trace as lines, and then a summary.
-func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions) error {
-	reader, err := trace.NewReader(in)
-	if err != nil {
-		return err
-	}
-	header := reader.Header()
-	w, err := opts.window(&header)
-	if err != nil {
-		return err
-	}
-
-	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message, &header)}
-	lines.page.Label = header.Label
-	if header.Judged != nil {
-		lines.judged = newJudgedText(&header, lines.page)
-	}
-
-	if c.wantsJSON() {
-		if err := lines.printHeader(reader.HeaderLine()); err != nil {
-			return err
-		}
-	}
-
-	return lines.printRecords(ctx, reader, &w)
 }

@@ -163,14 +163,3 @@ func nodeNoun(topic string) string {
 	}
 	return "subscriber"
 }
-
-// MessageSuffix returns the words that follow the text of a message: " (topic blocks)", " (urgent)", or none.
-func MessageSuffix(topic string, isUrgent bool) (suffix string) {
-	if topic != "" {
-		suffix = " (topic " + text.Printable(topic) + ")"
-	}
-	if isUrgent {
-		suffix += " (urgent)"
-	}
-	return suffix
-}

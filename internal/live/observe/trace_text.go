@@ -18,7 +18,7 @@ func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.0
 func (t Traced) WriteText(p text.Page) error {
 	excerpt := text.Printable(text.Excerpt(t.Text, 24))
 	p.Printf("\"%s\"%s from %s, accepted %s\n\n",
-		excerpt, MessageSuffix(t.Topic, t.IsUrgent), p.FullName(t.Origin), clock(t.AcceptedNS))
+		excerpt, text.MessageSuffix(t.Topic, t.IsUrgent), p.FullName(t.Origin), clock(t.AcceptedNS))
 
 	writeTree(p, treeOf(t.Live), func(b *branch) string {
 		if b.delivery != nil {

@@ -103,7 +103,7 @@ func (e Event) deliveryText(p text.Page) string {
 		messageText = e.ID
 	}
 	excerpt := text.Printable(text.Excerpt(messageText, 24))
-	message := `"` + excerpt + `"` + MessageSuffix(e.Topic, e.Urgent)
+	message := `"` + excerpt + `"` + text.MessageSuffix(e.Topic, e.Urgent)
 	if e.From == 0 { // a client sent the message
 		return "accepted " + message
 	}

@@ -61,7 +61,7 @@ func newMessagePage(rec record.Network, messages []observe.HeldMessage, skip, to
 		sentNS := observe.SentNS(rec.CreatedNS, m.TimeNS, m.Arrivals[0].AtNS)
 		page.Messages = append(page.Messages, listedMessage{
 			Source: messageSource{messageKey{m.Origin, m.TimeNS}, m.Holder},
-			Text:   shownText(m.Text) + observe.MessageSuffix(m.Topic, m.IsUrgent),
+			Text:   shownText(m.Text) + text.MessageSuffix(m.Topic, m.IsUrgent),
 			From:   textPage(rec).Node(m.Origin),
 			SentMS: sentNS / 1e6,
 		})

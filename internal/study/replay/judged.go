@@ -1,15 +1,11 @@
-package cli
+package replay
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
-	"gossip/internal/base/lazyre"
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/trace"
@@ -148,7 +144,7 @@ func (j *judgedText) listNotes() (notes []judgedNote) {
 }
 
 // summary describes the run and the records so far. end is nil if the trace was not read to its end.
-func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
+func (j *judgedText) summary(t *tally, end *trace.Footer) *text.Table {
 	h := j.header
 	judged := h.Judged
 	var table text.Table
@@ -220,34 +216,4 @@ func (j *judgedText) addMissing(table *text.Table) {
 // nodeList lists nodes by the names that the program uses, as in "n0..n2, n6".
 func (j *judgedText) nodeList(nodes []int) string {
 	return text.Printable(j.header.Judged.Names.List(nodes...))
-}
-
-// programName matches the default names of the nodes of a program: n0, n1 and so on.
-var programName = lazyre.New(`^n(0|[1-9]\d*)$`)
-
-// replaceProgramNames takes a list of nodes, and replaces each name that the program uses, such as n0, by the ID of its
-// node. If a graph file has a node of the same name, the program's name wins; name:n0 still selects the file's node.
-func replaceProgramNames(list string, h *trace.Header) (string, error) {
-	programNames := h.Judged.Names.Table(h.NumNodes).Names
-	items := strings.Split(list, ",")
-	for i, item := range items {
-		ends := strings.Split(item, "..") // one node, or the two ends of a range
-		for k, word := range ends {
-			word = strings.TrimSpace(word)
-			if index := slices.Index(programNames, word); index >= 0 {
-				ends[k] = strconv.Itoa(index + 1) // IDs count from 1
-				continue
-			}
-
-			// Refuse a word that looks like a name of the program, but names no node. The caller parses other words.
-			isInGraphFile := slices.Contains(h.Names, word)
-			if programName().MatchString(word) && !isInGraphFile {
-				first, last := programNames[0], programNames[len(programNames)-1]
-				return "", problem.Usagef("--node %s: the program's nodes are %s to %s", word,
-					text.Printable(first), text.Printable(last))
-			}
-		}
-		items[i] = strings.Join(ends, "..")
-	}
-	return strings.Join(items, ","), nil
 }
