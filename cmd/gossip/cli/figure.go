@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/files/outfile"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
 )
@@ -101,7 +102,7 @@ func (o *figureOptions) checkPlot() error {
 		return problem.Usagef("cannot plot to %q: unsupported file extension", o.plot).
 			WithHint("use .svg, .png or .pdf, or .csv for the points")
 	}
-	return checkWritable("the plot", o.plot)
+	return outfile.Check("the plot", o.plot)
 }
 
 func (o *figureOptions) plotsCSV() bool { return strings.EqualFold(filepath.Ext(o.plot), ".csv") }

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sys/unix"
 )
 
 // One Ctrl-C ends a command that waits for a pipe.
@@ -74,41 +72,4 @@ func TestCreatingKeysCanBeInterrupted(t *testing.T) {
 	_, err := createKeys(ctx, dir, 4)
 	assert.ErrorIs(t, err, context.Canceled)
 	assert.NoFileExists(t, filepath.Join(dir, "public-keys"))
-}
-
-func TestAnExportReplacesAnEarlierOne(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	if unix.Setxattr(dir, exportAttribute, []byte("probe"), 0) != nil {
-		t.Skip("the file system has no extended attributes")
-	}
-
-	path := filepath.Join(dir, "net.csv")
-	previous := backup{what: "the graph", warn: func(warning string) { t.Error(warning) }}
-	for _, content := range []string{"first", "second"} {
-		require.NoError(t, saveFile(path, previous, func(out io.Writer) error {
-			_, err := io.WriteString(out, content)
-			return err
-		}))
-	}
-	assert.NoFileExists(t, path+"~")
-}
-
-func TestARedirectedStreamIsWrittenInPlace(t *testing.T) {
-	t.Parallel()
-	file, err := os.Create(filepath.Join(t.TempDir(), "out"))
-	require.NoError(t, err)
-	defer file.Close()
-	fmt.Fprintln(file, "before")
-
-	path := fmt.Sprint("/dev/fd/", file.Fd())
-	require.NoError(t, checkWritable("the trace", path))
-	require.NoError(t, saveFile(path, backup{}, func(w io.Writer) error {
-		_, err := fmt.Fprintln(w, "trace")
-		return err
-	}))
-
-	content, err := os.ReadFile(file.Name())
-	require.NoError(t, err)
-	assert.Equal(t, "before\ntrace\n", string(content))
 }

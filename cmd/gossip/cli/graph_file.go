@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
+	"gossip/internal/files/outfile"
 	"gossip/internal/files/textfile"
 	"gossip/internal/study/render"
 	"gossip/topology"
@@ -36,7 +37,7 @@ type graphFile struct {
 func newGraphFile(path string) (f graphFile, err error) {
 	f.path = path
 	if f.render, err = render.FormatFromPath(path); err == nil {
-		return f, checkWritable("the plot", path)
+		return f, outfile.Check("the plot", path)
 	}
 
 	// The file is not a drawing, so it must be an export.
@@ -47,20 +48,20 @@ func newGraphFile(path string) (f graphFile, err error) {
 			WithHint("use .svg, .png or .pdf for a plot, or .csv, .tsv, .txt, .dot, .gexf, .gml, .graphml " +
 				"or .json to export the graph, with .gz added to compress it")
 	}
-	return f, checkWritable("the plot", path)
+	return f, outfile.Check("the plot", path)
 }
 
-// save draws or exports the graph of a network. Except for o.Warn, o applies only to a drawing.
-func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Options) error {
+// save draws or exports the graph of a network. o applies only to a drawing.
+func (f graphFile) save(c *cli, rec record.Network, graph *topology.Graph, o render.Options) error {
 	if f.path == "" {
 		return nil
 	}
 
 	export := func(w io.Writer) error { return topology.Write(w, graph, f.export, exportOptions(rec)) }
-	return saveFile(f.path, backup{what: "the graph", warn: o.Warn}, func(w io.Writer) error {
+	return c.save("the graph", f.path, func(w io.Writer) error {
 		switch {
 		case f.gzipped:
-			return writeGzip(w, export)
+			return outfile.WriteGzip(w, export)
 		case f.export != "":
 			return export(w)
 		}

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
+	"gossip/internal/files/outfile"
 	"gossip/internal/judge"
 	"gossip/internal/judge/search"
 	"gossip/internal/model/fault"
@@ -266,5 +267,5 @@ func (o *judgeOptions) checkOutputs() error {
 	if err := o.network.checkOverwrite("--trace", o.trace, o.Program...); err != nil {
 		return err
 	}
-	return checkWritable("the trace", o.trace)
+	return outfile.Check("the trace", o.trace)
 }

@@ -141,7 +141,7 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 	drawing.Title = opts.header.title.or(drawing.Title)
 	drawing.Subtitle = opts.header.subtitle.or(drawing.Subtitle)
 	drawing.Warn = c.warnOnce
-	if err := file.save(network.Record(), graph, drawing); err != nil {
+	if err := file.save(c, network.Record(), graph, drawing); err != nil {
 		return err
 	}
 

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/files/outfile"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
 	"gossip/internal/real/proc"
@@ -84,7 +85,7 @@ func checkReproducePlot(figure *figureOptions, tables []reproduce.Table, dataPat
 		return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
 			WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
 	}
-	if dataPath != "" && sameFile(figure.plot, dataPath) {
+	if dataPath != "" && outfile.Same(figure.plot, dataPath) {
 		return problem.Usagef("--plot would overwrite %s", dataPath).WithHint("choose a different file for --plot")
 	}
 	return figure.checkPlot()

@@ -16,6 +16,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/files/outfile"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/netmodel"
 	"gossip/internal/model/settings"
@@ -127,7 +128,7 @@ func (a *networkArgs) checkOverwrite(flag, output string, otherInputs ...string)
 	}
 
 	for _, input := range inputs {
-		if _, err := os.Stat(input); err == nil && sameFile(output, input) {
+		if _, err := os.Stat(input); err == nil && outfile.Same(output, input) {
 			return problem.Usagef("%s would overwrite %s", flag, input).WithHint("choose a different file for " + flag)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/files/outfile"
 	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
@@ -87,7 +88,7 @@ func (o *simulateOptions) checkTrace(d *experiment.Design) error {
 			text.Thousands(len(d.Points))).
 			WithHint("give each flag one value, or use --trace-hash, which also works for sweeps")
 	}
-	return checkWritable("the trace", o.trace)
+	return outfile.Check("the trace", o.trace)
 }
 
 // writeTrace writes the trace of the first run, if it was asked for. The file appears only when it is
@@ -136,7 +137,7 @@ func (o *simulateOptions) checkFiles(d *experiment.Design) error {
 			continue
 		}
 		for _, other := range files[:i] {
-			if other.path != "" && sameFile(f.path, other.path) {
+			if other.path != "" && outfile.Same(f.path, other.path) {
 				return problem.Usagef("%s and %s are the same file, %s", other.what, f.what, f.path).
 					WithHint("choose a different file for " + f.what)
 			}

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/files/outfile"
 )
 
 // simulate overwrites neither a file that it reads nor another one that it writes.
@@ -70,5 +72,5 @@ func TestTargetsOfSimulate(t *testing.T) {
 			}
 		})
 	}
-	assert.False(t, sameFile("/dev/null", "/dev/null"))
+	assert.False(t, outfile.Same("/dev/null", "/dev/null"))
 }

@@ -199,7 +199,7 @@ func finishStart(ctx context.Context, c *cli, opts *startNetworkOptions, network
 		opts.Graph, _, plotErr = network.Graph(ctx)
 	}
 	if plotErr == nil {
-		plotErr = plotFile.save(network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
+		plotErr = plotFile.save(c, network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
 	}
 
 	if plotErr != nil {

@@ -1,4 +1,4 @@
-package cli
+package outfile
 
 import (
 	"bytes"
@@ -11,26 +11,19 @@ import (
 	"path/filepath"
 	"strings"
 
-	"golang.org/x/sys/unix"
-
 	"gossip/internal/base/problem"
-	"gossip/internal/study/render"
 )
 
-// exportAttribute is the extended attribute that marks a data file as an export. The content cannot tell, because a
-// user's edge list looks just like an exported one. The value is a digest, so it no longer fits after an edit.
-const exportAttribute = "user.gossip.export"
-
-// A backup protects the data that an export is about to replace.
-type backup struct {
-	what string       // the kind of export, such as "the trace"; only a file of the same kind is replaced
-	warn func(string) // tells the user where the previous file is
+// A Backup protects the data that an export is about to replace. The zero value protects nothing.
+type Backup struct {
+	What string       // the kind of export, such as "the trace"; only a file of the same kind is replaced
+	Warn func(string) // tells the user where the previous file is
 }
 
 // prepare marks the file at replacement as an export. It then renames the file at path, if replacing that would lose
-// data. An image is not data.
-func (b backup) prepare(path, replacement string) error {
-	if _, err := render.FormatFromPath(path); err == nil {
+// data.
+func (b Backup) prepare(path, replacement string) error {
+	if b.What == "" {
 		return nil
 	}
 
@@ -38,7 +31,7 @@ func (b backup) prepare(path, replacement string) error {
 	if err != nil {
 		return err
 	}
-	_ = unix.Setxattr(replacement, exportAttribute, digest, 0) // without the mark, the next export keeps this file
+	setMark(replacement, digest) // without the mark, the next export keeps this file
 
 	if !b.isNeeded(path, digest) {
 		return nil
@@ -51,12 +44,12 @@ func (b backup) prepare(path, replacement string) error {
 	if err != nil {
 		return problem.WithHint(fmt.Errorf("keep the previous %s: %w", path, err), "choose a different file")
 	}
-	b.warn(fmt.Sprintf("%s had other data, which is kept as %s", path, kept))
+	b.Warn(fmt.Sprintf("%s had other data, which is kept as %s", path, kept))
 	return nil
 }
 
 // isNeeded reports whether the file at path has data that is neither an earlier export nor equal to the new one.
-func (b backup) isNeeded(path string, newDigest []byte) bool {
+func (b Backup) isNeeded(path string, newDigest []byte) bool {
 	info, err := os.Lstat(path) // replacing a symbolic link does not change its target
 	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
 		return false
@@ -67,13 +60,12 @@ func (b backup) isNeeded(path string, newDigest []byte) bool {
 		return true
 	}
 
-	mark := make([]byte, sha256.Size)
-	_, _ = unix.Getxattr(path, exportAttribute, mark) // a missing mark fits no digest
+	mark := readMark(path) // a missing mark fits no digest
 	return !bytes.Equal(digest, mark) && !bytes.Equal(digest, newDigest)
 }
 
 // digest hashes the kind of export and the content of a file.
-func (b backup) digest(path string) ([]byte, error) {
+func (b Backup) digest(path string) ([]byte, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -81,7 +73,7 @@ func (b backup) digest(path string) ([]byte, error) {
 	defer file.Close()
 
 	hash := sha256.New()
-	fmt.Fprintln(hash, b.what)
+	fmt.Fprintln(hash, b.What)
 	_, err = io.Copy(hash, file)
 	return hash.Sum(nil), err
 }
