@@ -147,7 +147,7 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 // runSetLines sends each line of standard input as a write, for "set -".
 func runSetLines(ctx context.Context, c *cli, node string) error {
 	// Check all lines before the first write, so that a bad line changes nothing. A terminal or a pipe may block.
-	input, err := parallel.Interruptible(ctx, func() (*pairInput, error) { return checkPairs(c.in) })
+	input, err := parallel.Interruptible(ctx, func() (*load.Pairs, error) { return load.CheckPairs(c.in) })
 	if err != nil {
 		return err
 	}
@@ -159,25 +159,14 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 	}
 
 	show := c.progress()
-	origin := load.Origin{Network: network, Node: id}
-	w := batchWriter{
-		// Each reply overwrites Holders. An empty input gets no reply, and must not cause the warning that no peer has
-		// confirmed the write. So Holders starts at 2: the node and a peer.
-		result: wire.WriteReply{Node: id, Holders: 2},
-		send: func(writes []crdt.Write) (wire.WriteReply, error) {
-			return origin.Set(ctx, writes)
-		},
-		progress: func(applied int) {
-			show("%s of %s accepted", text.Thousands(applied), text.Count(input.writes, "write"))
-		},
-	}
-
-	err = w.writeAll(input.Reader())
+	reply, err := input.Send(ctx, load.Origin{Network: network, Node: id}, func(applied int) {
+		show("%s of %s accepted", text.Thousands(applied), text.Count(input.Writes, "write"))
+	})
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
-	return c.printWritten(network, writeResult{WriteReply: w.result})
+	return c.printWritten(network, writeResult{WriteReply: reply})
 }
 
 type writeResult struct {

@@ -1,7 +1,8 @@
-package cli
+package load
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"io"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/crdt"
+	"gossip/internal/core/wire"
 	"gossip/internal/files/textfile"
 	"gossip/internal/real/spool"
 )
@@ -45,17 +47,17 @@ func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
 	}
 }
 
-// pairInput is the checked input of "set -", which can be read again.
-type pairInput struct {
-	spool.Spool
-	writes int // the number of writes in the input
+// Pairs is the checked input of "set -", which can be read again.
+type Pairs struct {
+	Writes int // the number of writes in the input
+	lines  spool.Spool
 }
 
-// checkPairs reads and checks the whole input of "set -". The caller must close the result.
-func checkPairs(in io.Reader) (*pairInput, error) {
-	input := new(pairInput)
-	err := readPairs(io.TeeReader(in, input), func(int, crdt.Write) error {
-		input.writes++
+// CheckPairs reads and checks the whole input of "set -". The caller must close the result.
+func CheckPairs(in io.Reader) (*Pairs, error) {
+	input := new(Pairs)
+	err := readPairs(io.TeeReader(in, &input.lines), func(int, crdt.Write) error {
+		input.Writes++
 		return nil
 	})
 	if err != nil {
@@ -64,6 +66,26 @@ func checkPairs(in io.Reader) (*pairInput, error) {
 	}
 	return input, nil
 }
+
+// Send sends the writes to a node in batches, and returns the combined replies. After each batch, it calls progress
+// with the number of writes that are applied.
+func (p *Pairs) Send(ctx context.Context, to Origin, progress func(applied int)) (wire.WriteReply, error) {
+	w := batchWriter{
+		// Each reply overwrites Holders. An empty input gets no reply, and must not cause the warning that no peer has
+		// confirmed the write. So Holders starts at 2: the node and a peer.
+		result: wire.WriteReply{Node: to.Node, Holders: 2},
+		send: func(writes []crdt.Write) (wire.WriteReply, error) {
+			return to.Set(ctx, writes)
+		},
+		progress: progress,
+	}
+
+	err := w.writeAll(p.lines.Reader())
+	return w.result, err
+}
+
+// Close releases the copy of the input.
+func (p *Pairs) Close() error { return p.lines.Close() }
 
 // parsePair parses an input line of "set -", which has a key and a value.
 func parsePair(lineNumber int, line string) (crdt.Write, error) {

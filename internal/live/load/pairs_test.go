@@ -1,4 +1,4 @@
-package cli
+package load
 
 import (
 	"context"
@@ -84,14 +84,14 @@ func writeTo(t *testing.T, failure error) error {
 func TestAFailedSetSaysWhereToContinue(t *testing.T) {
 	t.Parallel()
 	err := writeTo(t, &client.RemoteError{Write: &wire.RefusedWrite{Reason: errors.New("full"), Applied: 4}})
-	assert.Equal(t, errorReport{Error: "line 51: full; 25 writes were applied", Code: exitFailed,
-		Hint: "to continue at line 51, use tail -n +51 FILE | gossip set -"}, diagnose(err))
+	assert.Equal(t, &problem.Error{Kind: problem.Failed, Text: "line 51: full; 25 writes were applied",
+		Hint: "to continue at line 51, use tail -n +51 FILE | gossip set -"}, err)
 
 	const unknown = "; 21 writes were applied, and up to 9 more may have been"
-	report := diagnose(writeTo(t, context.DeadlineExceeded))
-	assert.Equal(t, errorReport{Error: "context deadline exceeded" + unknown, Code: exitTimedOut,
-		Hint: "to continue at line 43, use tail -n +43 FILE | gossip set -"}, report)
-	assert.Equal(t, "interrupted"+unknown, diagnose(writeTo(t, context.Canceled)).Error)
+	err = writeTo(t, context.DeadlineExceeded)
+	assert.Equal(t, &problem.Error{Kind: problem.TimedOut, Text: "context deadline exceeded" + unknown,
+		Hint: "to continue at line 43, use tail -n +43 FILE | gossip set -"}, err)
+	assert.EqualError(t, writeTo(t, context.Canceled), "interrupted"+unknown)
 }
 
 func TestBatchesGrowOnSlowLinksOnly(t *testing.T) {
