@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -77,7 +78,12 @@ joined. Topics, tags, faults and --values that were set for all nodes apply to t
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
 		Args:    wants(),
-		RunE:    func(cmd *cobra.Command, _ []string) error { return runAddNode(cmd, c, &opts) },
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			return opts.parse(c, cmd.Flags())
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runAddNode(cmd.Context(), c, &opts)
+		},
 	}
 
 	fs := cmd.Flags()
@@ -95,27 +101,23 @@ joined. Topics, tags, faults and --values that were set for all nodes apply to t
 
 	markExclusive(cmd, "peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList, "subscribe": c.completeTopics})
-
-	c.checks[cmd] = func(_ context.Context, _ []string) error {
-		if opts.peerList == "" {
-			return nil
-		}
-		_, err := c.parseNodeList(opts.peerList)
-		return err
-	}
 	return cmd
 }
 
-func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
-	if cmd.Flags().Changed("port") {
-		opts.Port = &opts.port
+// parse completes the AddOptions from the flags.
+func (o *addNodeOptions) parse(c *cli, given *pflag.FlagSet) (err error) {
+	if given.Changed("port") {
+		o.Port = &o.port
 	}
-	if cmd.Flags().Changed("peers") {
-		if opts.Peers, err = c.parseNodeList(opts.peerList); err != nil {
-			return problem.Wrap(err, "invalid value %q for --peers", opts.peerList)
+	if given.Changed("peers") {
+		if o.Peers, err = c.parseNodeList(o.peerList); err != nil {
+			return problem.Wrap(err, "invalid value %q for --peers", o.peerList)
 		}
 	}
+	return nil
+}
 
+func runAddNode(ctx context.Context, c *cli, opts *addNodeOptions) error {
 	network, err := c.open(opts.Peers...)
 	if err != nil {
 		return err
@@ -127,7 +129,7 @@ func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
 		opts.Seed = rand.Uint64N(randomSeedLimit)
 	}
 
-	report, err := network.AddNode(cmd.Context(), opts.AddOptions)
+	report, err := network.AddNode(ctx, opts.AddOptions)
 	if err != nil {
 		return err
 	}

@@ -86,6 +86,7 @@ type adviseOptions struct {
 	network    scenarioArgs // readScenario passes these flags on
 	seed       flags.Seed
 	theory     bool
+	alias      nodesAlias
 }
 
 func newAdviseCommand(c *cli) *cobra.Command {
@@ -105,27 +106,20 @@ func newAdviseCommand(c *cli) *cobra.Command {
   gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return opts.run(cmd, c, args)
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(cmd, c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if opts.membership.task != nil {
+				return opts.membership.run(cmd.Context(), c, opts.theory)
+			}
+			return runAdvise(cmd.Context(), c, opts.question, opts.protocolOptions())
 		},
 		ValidArgsFunction: completeAdvisedTopology,
 	}
 	opts.addFlags(cmd)
 	markTakesTopology(cmd)
 	explainRefusals(cmd, settings.Advise)
-
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		given, isForMembership, err := opts.parse(cmd, c, args)
-		if err != nil || !isForMembership {
-			return err
-		}
-
-		q, _, err := tuning.QuestionOf(given)
-		if err != nil {
-			return err
-		}
-		return q.Check()
-	}
 	return cmd
 }
 
@@ -134,7 +128,7 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 	q := &o.question
 	fs.VarP(flags.New(&q.Nodes, defaultAdviceNodes, "int", parseAdviceNodes, strconv.Itoa), "num-nodes", "n",
 		"number of nodes, including crashed ones")
-	addNodesAlias(cmd, &q.Nodes)
+	o.alias.addTo(fs)
 	o.network.Scenario = scenario.New(fs, settings.Advise)
 	o.network.addFileFlag(cmd)
 
@@ -171,27 +165,23 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
 }
 
-// parse returns the scenario of the command line, and reports whether it asks for advice on failure detection.
-func (o *adviseOptions) parse(cmd *cobra.Command, c *cli, args []string) (
-	given *scenario.Scenario, isForMembership bool, err error) {
+// parse reads the arguments, and checks the flags for the kind of advice that they ask for.
+func (o *adviseOptions) parse(cmd *cobra.Command, c *cli, args []string) error {
+	if err := o.alias.apply(cmd.Flags(), &o.question.Nodes); err != nil {
+		return err
+	}
 	if len(args) > 0 { // the advice chooses the topology if it is nil
 		o.network.Topology = scenario.NormalizeTopology(args)
 	}
-	if given, err = o.readScenario(cmd, c); err != nil {
-		return nil, false, err
+	given, err := o.readScenario(cmd, c)
+	if err != nil {
+		return err
 	}
 
-	isForMembership, err = isMembershipAdvice(cmd.Flags(), given)
+	isForMembership, err := isMembershipAdvice(cmd.Flags(), given)
 	if err == nil && !isForMembership {
 		err = setAdvisedTopology(cmd.Flags(), o.network.Topology)
 	}
-	return given, isForMembership, err
-}
-
-// run gives the kind of advice that the flags ask for.
-func (o *adviseOptions) run(cmd *cobra.Command, c *cli, args []string) error {
-	ctx := cmd.Context()
-	given, isForMembership, err := o.parse(cmd, c, args)
 	if err != nil {
 		return err
 	}
@@ -200,19 +190,32 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli, args []string) error {
 		c.warnUnused("seed", "with --theory, which runs no simulations")
 	}
 	if isForMembership {
-		return runMembershipAdvice(ctx, c, given, o.membership.goals, o.theory)
+		return o.membership.parse(cmd.Context(), c, given, o.theory)
 	}
+	return o.parseQuestion()
+}
 
+// parseQuestion completes and checks the question for advice on a protocol.
+func (o *adviseOptions) parseQuestion() error {
 	var network settings.Network
 	o.network.Apply(&network, nil)
 	o.question.Loss = network.Links.Loss
-	return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
+
+	if err := checkProtocolNodes(strconv.Itoa(o.question.Nodes)); err != nil {
+		return problem.Usagef(`invalid value "%d" for --num-nodes: %v`, o.question.Nodes, err).
+			WithHint("the formulas of the protocols do not hold for fewer nodes; use gossip simulate")
+	}
+	return advise.Validate(o.question, o.protocolOptions())
+}
+
+func (o *adviseOptions) protocolOptions() advise.Options {
+	return advise.Options{Seed: o.seed.Value, Theory: o.theory}
 }
 
 const defaultAdviceNodes = 1000
 
 // parseAdviceNodes parses --num-nodes. The kind of advice is not known yet, so it accepts the wider range, which advice
-// on failure detection supports. runAdvise later checks the narrower range for advice on a protocol. If a value is
+// on failure detection supports. parseQuestion checks the narrower range for advice on a protocol. If a value is
 // outside both ranges, the error states the narrower range.
 func parseAdviceNodes(arg string) (nodes int, err error) {
 	if err := flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg); err == nil {
@@ -228,11 +231,6 @@ func checkProtocolNodes(arg string) error {
 
 // runAdvise recommends a protocol.
 func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options) error {
-	if err := checkProtocolNodes(strconv.Itoa(q.Nodes)); err != nil {
-		return problem.Usagef(`invalid value "%d" for --num-nodes: %v`, q.Nodes, err).
-			WithHint("the formulas of the protocols do not hold for fewer nodes; use gossip simulate")
-	}
-
 	c.setGCPercent(experiment.GCSmallRuns)
 	o.Progress = adviceProgress(c)
 	o.Memory = proc.LimitHeap()

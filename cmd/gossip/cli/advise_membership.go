@@ -35,6 +35,10 @@ type membershipAdvice struct {
 	membership string // the value of --membership; empty if none was chosen
 	preset     scenario.Preset
 	goals      tuning.Goals
+
+	// parse sets these fields.
+	task *tuning.Task
+	seed uint64
 }
 
 func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
@@ -176,13 +180,13 @@ func firstChanged(fs *pflag.FlagSet, names string) string {
 	return ""
 }
 
-// runMembershipAdvice recommends settings for failure detection.
-func runMembershipAdvice(ctx context.Context, c *cli, given *scenario.Scenario, goals tuning.Goals, theory bool) error {
+// parse checks the question that the flags and their scenario ask.
+func (m *membershipAdvice) parse(ctx context.Context, c *cli, given *scenario.Scenario, theory bool) error {
 	q, notes, err := tuning.QuestionOf(given)
 	if err != nil {
 		return err
 	}
-	q.Goals = goals
+	q.Goals = m.goals
 	c.noteEach(notes...)
 
 	hasIncident := len(q.Faults) > 0
@@ -190,16 +194,24 @@ func runMembershipAdvice(ctx context.Context, c *cli, given *scenario.Scenario, 
 		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
 	}
 
+	m.seed = given.Seed.Value
+	newTask := func() (*tuning.Task, error) { return tuning.NewTask(q, theory) }
+	m.task, err = parallel.Interruptible(ctx, newTask) // reading an input from a pipe may block
+	return err
+}
+
+// run recommends settings for failure detection.
+func (m *membershipAdvice) run(ctx context.Context, c *cli, theory bool) error {
 	c.setGCPercent(experiment.GCSmallRuns)
 	o := tuning.Options{
-		Seed:     given.Seed.Value,
+		Seed:     m.seed,
 		Theory:   theory,
 		IsBrief:  !c.wantsJSON(),
 		Memory:   proc.LimitHeap(),
 		Progress: adviceProgress(c),
 	}
 	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // reading an input from a pipe may block
-		return tuning.Run(ctx, q, o)
+		return m.task.Run(ctx, o)
 	})
 	c.eraseProgress()
 	if err != nil {

@@ -49,23 +49,36 @@ func signedArgument(cmd *cobra.Command) (index int, ok bool) {
 	return index, err == nil
 }
 
-// markExclusive declares that at most one of the named flags may be given. It records the group twice: with cobra,
-// for shell completion, and in an annotation for checkExclusive, because cobra's error does not expose the flags.
+// markExclusive declares that at most one of the named flags may be given.
 func markExclusive(cmd *cobra.Command, names ...string) {
-	cmd.MarkFlagsMutuallyExclusive(names...) // it panics if a flag does not exist
 	first := cmd.Flags().Lookup(names[0])
-	group := strings.Join(names, " ")
-	first.Annotations[exclusiveAnnotation] = append(first.Annotations[exclusiveAnnotation], group)
+	groups := append(first.Annotations[exclusiveAnnotation], strings.Join(names, " "))
+	_ = cmd.Flags().SetAnnotation(first.Name, exclusiveAnnotation, groups) // it fails only for an unknown flag
+}
+
+// exclusiveGroups returns the groups of markExclusive in alphabetical order.
+func exclusiveGroups(fs *pflag.FlagSet) (groups []string) {
+	fs.VisitAll(func(f *pflag.Flag) { groups = append(groups, f.Annotations[exclusiveAnnotation]...) })
+	slices.Sort(groups)
+	return groups
+}
+
+// declareExclusiveToCobra passes the groups of markExclusive in a tree of commands on to cobra, whose completion then
+// omits the excluded flags. A command must not run afterwards: cobra checks its groups after PreRunE, and would count
+// the flags that a scenario file has set.
+func declareExclusiveToCobra(cmd *cobra.Command) {
+	for _, group := range exclusiveGroups(cmd.Flags()) {
+		cmd.MarkFlagsMutuallyExclusive(strings.Fields(group)...) // it panics if a flag does not exist
+	}
+	for _, sub := range cmd.Commands() {
+		declareExclusiveToCobra(sub)
+	}
 }
 
 // checkExclusive returns an error if two flags of a group of markExclusive were given. If several groups have such a
 // conflict, it reports the first group in alphabetical order.
 func checkExclusive(fs *pflag.FlagSet) error {
-	var groups []string
-	fs.VisitAll(func(f *pflag.Flag) { groups = append(groups, f.Annotations[exclusiveAnnotation]...) })
-	slices.Sort(groups)
-
-	for _, group := range groups {
+	for _, group := range exclusiveGroups(fs) {
 		var given []string
 		for name := range strings.FieldsSeq(group) {
 			if fs.Changed(name) {

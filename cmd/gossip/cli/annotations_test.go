@@ -9,11 +9,16 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// TestExclusiveFlagsAreDeclaredToBoth gives every pair of flags to every command. If a command declared a group
-// to cobra alone, users would get cobra's error text and the wrong exit code.
+// TestExclusiveFlagsAreDeclaredToBoth gives every pair of flags to every command. If cobra knew a group outside a
+// completion, users would get cobra's error text and the wrong exit code.
 func TestExclusiveFlagsAreDeclaredToBoth(t *testing.T) {
 	t.Parallel()
 	for _, cmd := range newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil)).Commands() {
+		cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Changed = true })
+		assert.NoError(t, cmd.ValidateFlagGroups(), cmd.Name())
+		cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Changed = false })
+
+		declareExclusiveToCobra(cmd)
 		var annotated []*pflag.Flag // cobra annotates each flag of a group
 		cmd.Flags().VisitAll(func(f *pflag.Flag) {
 			if len(f.Annotations) > 0 {

@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/internal/base/text"
 )
 
 // badLine is a wrong command line.
@@ -22,6 +24,11 @@ type badLine struct {
 // TestBadCommandLines checks errors, hints and exit codes. No network runs, and none is looked for.
 func TestBadCommandLines(t *testing.T) {
 	t.Parallel()
+	foundByTheRun := []string{ // these depend on a file that only the run reads, or on the machine
+		"no such file to describe", "ui lesson apart", "ports end",
+		"simulate, memory", "simulate, huge network with a dense default topology",
+	}
+
 	for _, tt := range slices.Concat(ofTheProgram(), ofMessages(), ofNodes(), ofTopologies(), ofOthers(),
 		ofSimulations(), ofTraces(), ofNearMisses()) {
 		t.Run(tt.name, func(t *testing.T) {
@@ -32,6 +39,13 @@ func TestBadCommandLines(t *testing.T) {
 			assert.Contains(t, first, tt.error)
 			assert.True(t, strings.HasPrefix(first, "error: "), first)
 			assert.Contains(t, rest, tt.hint)
+
+			// A suggestion could contain any mistake that the check does not see.
+			if !slices.Contains(foundByTheRun, tt.name) {
+				err := cliWithoutNetworks(t).checkCommandLine(t.Context(), tt.args)
+				require.Error(t, err)
+				assert.Contains(t, text.Printable(err.Error()), tt.error)
+			}
 
 			code, stdout, stderr = execute(t, append([]string{"-o", "json"}, tt.args...)...)
 			assert.Equal(t, exitUsage, code)
@@ -294,5 +308,30 @@ func ofOthers() []badLine {
 			"--peer", "2=127.0.0.1:9002@0"}, `the weight "0" must be a number from 1e-06 to 1e+06`, ""},
 		{"completion shell", []string{"completion", "tcsh"}, `unsupported shell "tcsh"`, "bash"},
 		{"node without id", []string{"node"}, "id", "gossip node --help"},
+	}
+}
+
+// A suggestion passes the same validation as the command itself.
+func TestNoRefusedCommandIsSuggested(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"link 3 4":             "gossip connect 3 4",
+		"link 3 3":             "",
+		"add visits 5 --xyzzy": "gossip add visits 5",
+		"add visits x --xyzzy": "",
+		"diagnose --xyzzy":     "",
+		"judge test --xyzzy":   "",
+	} {
+		code, _, stderr := execute(t, strings.Fields(line)...)
+		assert.Equal(t, exitUsage, code, line)
+
+		suggested := ""
+		for hint := range strings.Lines(stderr) {
+			command, isCommand := strings.CutPrefix(strings.TrimSpace(hint), "hint: gossip ")
+			if isCommand && !strings.Contains(command, "help") {
+				suggested = "gossip " + command
+			}
+		}
+		assert.Equal(t, want, suggested, line)
 	}
 }

@@ -50,14 +50,16 @@ messages remain stored in the network, marked as read.
   gossip bench --rate 1000 --from 1
   gossip bench --window 256 --size 1KiB --messages 50000 -o json`,
 		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+		PreRunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if err := checkPlan(plan, given); err != nil {
 				return err
 			}
-			if plan.From, err = c.parseOrigin(from); err != nil {
-				return err
-			}
+
 			plan.Patient = !cmd.Flags().Changed("timeout")
+			plan.From, err = c.parseOrigin(from)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runBench(cmd.Context(), c, plan, given)
 		},
 	}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/signal"
@@ -63,10 +62,6 @@ type cli struct {
 	flags  *pflag.FlagSet // the flags of the running command; nil until begin has set them
 	parsed bool           // the command line is valid, and the command has begun
 
-	// checks holds a function for each command that validates more than its flags and its number of arguments. The
-	// function returns the usage error that the command would return, and has no effects. Suggestions depend on it.
-	checks map[*cobra.Command]func(ctx context.Context, args []string) error
-
 	hasOpened atomic.Bool // the command has opened the network
 	warnings  sync.Map    // the set of warnings that warnOnce has printed
 	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
@@ -75,7 +70,6 @@ type cli struct {
 // newCLI returns a cli with the defaults. GOSSIP_NETWORK overrides the name of the network.
 func newCLI(s streams) *cli {
 	c := &cli{streams: s, network: "default", output: outputText}
-	c.checks = make(map[*cobra.Command]func(context.Context, []string) error)
 	if name := s.getenv("GOSSIP_NETWORK"); name != "" {
 		c.network = name
 	}
@@ -131,12 +125,6 @@ func (c *cli) warnOfNetworkFlags(cmd *cobra.Command) {
 	if c.flags.Changed("state-dir") && !usesNetwork {
 		c.warnOnce("--state-dir" + noEffect)
 	}
-}
-
-// checkByRunning makes a command its own check; see cli.checks. The command must do nothing but print.
-func (c *cli) checkByRunning(cmd *cobra.Command) {
-	run := cmd.RunE
-	c.checks[cmd] = func(_ context.Context, args []string) error { return run(cmd, args) }
 }
 
 // wantsJSON reports whether the result is printed as JSON.

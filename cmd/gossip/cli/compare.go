@@ -59,10 +59,10 @@ errors after 10 cycles are compared.
   gossip compare -n 32 --membership swim
   gossip compare full -n 8 --protocol averaging`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := opts.parse(cmd.Context(), args); err != nil {
-				return err
-			}
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(cmd.Context(), c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runCompare(cmd.Context(), c, &opts)
 		},
 		ValidArgsFunction: completeTopology,
@@ -78,12 +78,11 @@ errors after 10 cycles are compared.
 
 	sections := map[settings.Section]string{settings.RunSection: "scenario * timeout open"}
 	groupFlags(cmd, scenarioFlagGroups(sections)...)
-	c.checks[cmd] = opts.parse
 	return cmd
 }
 
 // parse reads the arguments and checks the flags.
-func (o *compareOptions) parse(ctx context.Context, args []string) error {
+func (o *compareOptions) parse(ctx context.Context, c *cli, args []string) (err error) {
 	if err := o.network.read(ctx, args, noOtherHosts); err != nil {
 		return err
 	}
@@ -106,14 +105,12 @@ func (o *compareOptions) parse(ctx context.Context, args []string) error {
 	case o.Timeout <= 0:
 		return problem.Usagef("--timeout must be positive").WithHint("the default is 30s")
 	}
-	return nil
+
+	o.Options.Open, err = o.open.OnLoopback(c.getenv)
+	return err
 }
 
-func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
-	if opts.Options.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
-		return err
-	}
-
+func runCompare(ctx context.Context, c *cli, opts *compareOptions) error {
 	if c.wantsJSON() {
 		c.printNotes(opts.network.notes())
 	}

@@ -25,6 +25,7 @@ func (r completionResult) WriteText(p text.Page) error {
 }
 
 func newCompletionCommand(c *cli) *cobra.Command {
+	var generate func(io.Writer) error
 	return &cobra.Command{
 		Use:   "completion {bash | zsh | fish | powershell}",
 		Short: "Print the completion script for a shell",
@@ -42,29 +43,37 @@ bash-completion. To enable it, run the line for your shell:
 ` + exitStatus(),
 		Example: "  source <(gossip completion bash)",
 		Args:    wants("a shell: bash, zsh, fish or powershell"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			const withDescriptions = true
-			root, shell := cmd.Root(), args[0]
-			generators := map[string]func(io.Writer) error{
-				"bash":       func(w io.Writer) error { return writeBashCompletion(w, root, withDescriptions) },
-				"zsh":        root.GenZshCompletion,
-				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, withDescriptions) },
-				"powershell": root.GenPowerShellCompletionWithDesc,
-			}
-			generate, ok := generators[shell]
-			if !ok {
-				return problem.Usagef("unsupported shell %q", shell).
-					WithHint("the supported shells are bash, zsh, fish and powershell")
-			}
-
+		PreRunE: func(cmd *cobra.Command, args []string) (err error) {
+			generate, err = completionGenerator(cmd.Root(), args[0])
+			return err
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
 			var script bytes.Buffer
 			if err := generate(&script); err != nil {
 				return fmt.Errorf("write the completion script: %w", err)
 			}
-			return c.print(completionResult{shell, script.String()})
+			return c.print(completionResult{args[0], script.String()})
 		},
 		ValidArgsFunction: completeByPosition(completeWords("bash", "zsh", "fish", "powershell")),
 	}
+}
+
+// completionGenerator returns the function that writes the script for a shell.
+func completionGenerator(root *cobra.Command, shell string) (func(io.Writer) error, error) {
+	const withDescriptions = true
+	generators := map[string]func(io.Writer) error{
+		"bash":       func(w io.Writer) error { return writeBashCompletion(w, root, withDescriptions) },
+		"zsh":        root.GenZshCompletion,
+		"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, withDescriptions) },
+		"powershell": root.GenPowerShellCompletionWithDesc,
+	}
+
+	generate, ok := generators[shell]
+	if !ok {
+		return nil, problem.Usagef("unsupported shell %q", shell).
+			WithHint("the supported shells are bash, zsh, fish and powershell")
+	}
+	return generate, nil
 }
 
 // A completer returns the words that the shell offers at one position of the command line. It runs while the user
@@ -127,13 +136,14 @@ func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
 
 // prepareCompletion does nothing unless the command line is a request from a completion script. Cobra parses the flags
 // of such a request twice, so a flag that collects a list would get each value twice, and refuse the duplicate.
-// prepareCompletion makes these flags ignore a repeated value.
+// prepareCompletion makes these flags ignore a repeated value. It also tells cobra which flags exclude each other.
 func prepareCompletion(root *cobra.Command, args []string) {
 	isRequest := len(args) > 0 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd)
 	if !isRequest {
 		return
 	}
 
+	declareExclusiveToCobra(root)
 	for _, cmd := range root.Commands() {
 		cmd.Flags().VisitAll(func(f *pflag.Flag) {
 			if setting, ok := f.Value.(*settings.Flag); ok && setting.IsList() {

@@ -27,37 +27,44 @@ warns if removing the link splits the network.`)
 
 // edgeCommand returns the command connect or disconnect.
 func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command {
+	var a, b int
 	cmd := &cobra.Command{
 		Use:     name + " A B",
 		Short:   short,
 		Long:    long + "\n\n" + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip " + name + " 3 9",
 		Args:    wants("a node ID", "a second node ID"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return runEdgeChange(cmd.Context(), c, connect, args)
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			a, b, err = parseEdge(c, args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runEdgeChange(cmd.Context(), c, connect, a, b)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes, c.completeNodes),
 	}
 
-	c.checks[cmd] = c.checkNodes(2)
 	return cmd
 }
 
-// runEdgeChange connects or disconnects the two nodes that args name.
-func runEdgeChange(ctx context.Context, c *cli, connect bool, args []string) error {
-	a, err := c.parseNode(args[0])
-	if err != nil {
-		return err
+// parseEdge returns the two nodes that args name.
+func parseEdge(c *cli, args []string) (a, b int, err error) {
+	if a, err = c.parseNode(args[0]); err != nil {
+		return 0, 0, err
 	}
-	b, err := c.parseNode(args[1])
-	if err != nil {
-		return err
-	}
-	if a == b {
-		return problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
-			WithHint(text.NodesHint)
+	if b, err = c.parseNode(args[1]); err != nil {
+		return 0, 0, err
 	}
 
+	if a == b {
+		return 0, 0, problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
+			WithHint(text.NodesHint)
+	}
+	return a, b, nil
+}
+
+// runEdgeChange connects or disconnects two nodes.
+func runEdgeChange(ctx context.Context, c *cli, connect bool, a, b int) error {
 	network, err := c.open(a, b)
 	if err != nil {
 		return err

@@ -24,7 +24,8 @@ type membershipResult struct {
 type membershipList []membershipResult
 
 func newDescribeMembershipCommand(c *cli) *cobra.Command {
-	cmd := &cobra.Command{
+	var found result
+	return &cobra.Command{
 		Use:   "describe-membership [NAME]",
 		Short: "Describe the memberships and their parameters",
 		Long: `
@@ -45,25 +46,30 @@ gossip help simulate-metrics.
 ` + exitStatus(),
 		Example: "  gossip describe-membership\n  gossip describe-membership swim",
 		Args:    wants("[the name of a membership]"),
-		RunE: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				var list membershipList
-				for _, info := range catalog.Memberships() {
-					list = append(list, newMembershipResult(info))
-				}
-				return c.print(list)
-			}
-
-			info, err := catalog.LookupMembership(args[0])
-			if err != nil {
-				return problem.AsUsage(err)
-			}
-			return c.print(newMembershipResult(info))
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			found, err = describeMemberships(args)
+			return err
 		},
+		RunE:              func(*cobra.Command, []string) error { return c.print(found) },
 		ValidArgsFunction: completeByPosition(completeMemberships),
 	}
-	c.checkByRunning(cmd)
-	return cmd
+}
+
+// describeMemberships returns the membership that args name, or the list of all.
+func describeMemberships(args []string) (result, error) {
+	if len(args) == 0 {
+		var list membershipList
+		for _, row := range catalog.Memberships() {
+			list = append(list, newMembershipResult(row))
+		}
+		return list, nil
+	}
+
+	row, err := catalog.LookupMembership(args[0])
+	if err != nil {
+		return nil, problem.AsUsage(err)
+	}
+	return newMembershipResult(row), nil
 }
 
 func newMembershipResult(info gossip.MembershipInfo) membershipResult {

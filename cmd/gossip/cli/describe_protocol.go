@@ -48,7 +48,8 @@ type paramResult struct {
 }
 
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
-	cmd := &cobra.Command{
+	var found result
+	return &cobra.Command{
 		Use:   "describe-protocol [NAME]",
 		Short: "Describe the protocols and their parameters",
 		Long: `
@@ -65,25 +66,30 @@ values, or trains a model.
   gossip describe-protocol rumor
   gossip describe-protocol plumtree -o json`,
 		Args: wants("[the name of a protocol]"),
-		RunE: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				var list protocolList
-				for _, info := range catalog.Protocols() {
-					list = append(list, newProtocolResult(info))
-				}
-				return c.print(list)
-			}
-
-			info, err := catalog.ParseProtocol(args[0])
-			if err != nil {
-				return err
-			}
-			return c.print(newProtocolResult(info))
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			found, err = describeProtocols(args)
+			return err
 		},
+		RunE:              func(*cobra.Command, []string) error { return c.print(found) },
 		ValidArgsFunction: completeByPosition(completeProtocols),
 	}
-	c.checkByRunning(cmd)
-	return cmd
+}
+
+// describeProtocols returns the protocol that args name, or the list of all.
+func describeProtocols(args []string) (result, error) {
+	if len(args) == 0 {
+		var list protocolList
+		for _, row := range catalog.Protocols() {
+			list = append(list, newProtocolResult(row))
+		}
+		return list, nil
+	}
+
+	row, err := catalog.ParseProtocol(args[0])
+	if err != nil {
+		return nil, err
+	}
+	return newProtocolResult(row), nil
 }
 
 func (l protocolList) WriteText(p text.Page) error {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"math"
 	"strconv"
@@ -37,6 +36,7 @@ type componentSummary struct {
 
 func newDescribeTopologyCommand(c *cli) *cobra.Command {
 	var given topologyArgs
+	var spec topology.Spec
 	var exact bool
 	cmd := &cobra.Command{
 		Use:   "describe-topology TOPOLOGY [PARAM]",
@@ -59,11 +59,11 @@ and marked with "about", unless you pass --exact.
   gossip describe-topology file edges.txt -o json
   gossip describe-topology file Abilene.gml --largest-component`,
 		Args: wantsTopology("a topology: " + text.Or(kindNames())),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			spec, err := given.spec(args)
-			if err != nil {
-				return err
-			}
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			spec, err = given.spec(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			c.noteEach(given.InputNotes...)
 			given.noteSeed(c)
 
@@ -84,11 +84,6 @@ and marked with "about", unless you pass --exact.
 	fs := cmd.Flags()
 	given.addTo(cmd, settings.DescribeTopology)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
-
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		_, err := given.spec(args)
-		return err
-	}
 	return cmd
 }
 

@@ -47,9 +47,10 @@ are surely at fault.
 
 `
 
-// diagnoseOptions are the flags of diagnose.
+// diagnoseOptions are the arguments and flags of diagnose.
 type diagnoseOptions struct {
 	diagnosis.Options
+	paths    []string
 	incident int // the number of the incident to show; 0 for the most important one
 	figure   figureOptions
 }
@@ -63,8 +64,13 @@ func newDiagnoseCommand(c *cli) *cobra.Command {
 		Example: `  gossip diagnose logs/
   gossip diagnose --plot incident.svg consul-*.log.gz
   kubectl logs -l app=loki --prefix --tail -1 | gossip diagnose -`,
-		Args:              cobra.ArbitraryArgs,
-		RunE:              func(cmd *cobra.Command, paths []string) error { return opts.run(cmd.Context(), c, paths) },
+		Args: cobra.ArbitraryArgs,
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			return opts.parse(c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return opts.run(cmd.Context(), c)
+		},
 		ValidArgsFunction: completeFiles(),
 	}
 
@@ -82,15 +88,8 @@ func newDiagnoseCommand(c *cli) *cobra.Command {
 	return cmd
 }
 
-func (o *diagnoseOptions) run(ctx context.Context, c *cli, paths []string) error {
-	if len(paths) == 0 && isRedirected(c.in) {
-		paths = []string{"-"}
-	}
-	if err := o.check(paths); err != nil {
-		return err
-	}
-
-	logs, err := agentlog.Read(ctx, paths, c.in)
+func (o *diagnoseOptions) run(ctx context.Context, c *cli) error {
+	logs, err := agentlog.Read(ctx, o.paths, c.in)
 	if err != nil {
 		return err
 	}
@@ -136,9 +135,14 @@ func isRedirected(in io.Reader) bool {
 	return err == nil && info.Mode()&fs.ModeCharDevice == 0
 }
 
-// check refuses bad arguments before any log is read.
-func (o *diagnoseOptions) check(paths []string) error {
-	if len(paths) == 0 {
+// parse refuses bad arguments before any log is read.
+func (o *diagnoseOptions) parse(c *cli, args []string) error {
+	o.paths = args
+	if len(args) == 0 && isRedirected(c.in) {
+		o.paths = []string{"-"}
+	}
+
+	if len(o.paths) == 0 {
 		return problem.Usagef("diagnose needs the logs of some agents").
 			WithHint("name their files or a directory, as in gossip diagnose logs/")
 	}

@@ -22,6 +22,7 @@ import (
 
 func newFaultCommand(c *cli) *cobra.Command {
 	opts := faultOptions{seed: flags.Seed{Value: rand.Uint64N(randomSeedLimit)}}
+	var plan fault.Plan
 	cmd := &cobra.Command{
 		Use:   "fault [FAULT] [--latency DELAY] [--loss FRACTION] [--for TIME]",
 		Short: "Inject a fault into the running network",
@@ -57,11 +58,11 @@ If you give both a FAULT and link settings, --for clears only the FAULT.
   gossip fault --latency 50ms --loss 2%      # all links
   gossip heal all`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			plan, err := opts.parse(c, args)
-			if err != nil {
-				return err
-			}
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			plan, err = opts.parse(c, args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runFault(cmd.Context(), c, opts, plan)
 		},
 	}
@@ -73,11 +74,6 @@ If you give both a FAULT and link settings, --for clears only the FAULT.
 	settings.MarkEveryday(cmd.Flags(), "for")
 	cmd.ValidArgsFunction = c.completeFault(opts.links)
 	markSignedArgument(cmd, 1)
-
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		_, err := opts.parse(c, args)
-		return err
-	}
 	return cmd
 }
 

@@ -21,6 +21,8 @@ type getResult struct {
 }
 
 func newGetCommand(c *cli) *cobra.Command {
+	var key string // empty for all keys
+	var node nodeFlag
 	cmd := &cobra.Command{
 		Use:   "get [KEY]",
 		Short: "Read a key of the shared state, or list all keys",
@@ -36,26 +38,29 @@ has no value, the exit code is 1.
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip get color --node 9\n  gossip get -o json",
 		Args:    wants("[a key]"),
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				key = args[0]
+
+				// Package crdt checks a key only as part of a write. So check a deletion, which has nothing but a key.
+				deletion := crdt.Write{Op: crdt.Delete, Key: key}
+				if err := deletion.Check(); err != nil {
+					return problem.AsUsage(err)
+				}
+			}
+			return node.parse(c)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runGet(cmd.Context(), c, node.id, key)
+		},
 	}
 
-	node := c.addNodeFlag(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		key := ""
-		if len(args) > 0 {
-			key = args[0]
-			// Package crdt checks a key only as part of a write. So check a deletion, which has nothing but a key.
-			deletion := crdt.Write{Op: crdt.Delete, Key: key}
-			if err := deletion.Check(); err != nil {
-				return problem.AsUsage(err)
-			}
-		}
-		return runGet(cmd.Context(), c, *node, key)
-	}
+	node.addTo(c, cmd)
 	return cmd
 }
 
 // runGet prints the value of a key at a node, or all keys if key is empty.
-func runGet(ctx context.Context, c *cli, node, key string) error {
+func runGet(ctx context.Context, c *cli, node int, key string) error {
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err

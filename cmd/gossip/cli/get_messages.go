@@ -61,10 +61,10 @@ The timestamp is the time at which the first node (the origin) accepted the mess
   gossip get-messages 4 unread --topic blocks
   gossip get-messages 4 -o json | jq -r '.messages[].text'`,
 		Args: wants("a node ID", "[unread, read or all]"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := opts.parse(c, args); err != nil {
-				return err
-			}
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			return opts.parse(c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runGetMessages(cmd.Context(), c, opts)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
@@ -78,10 +78,6 @@ The timestamp is the time at which the first node (the origin) accepted the mess
 		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
 	c.addTopicFlag(cmd, &opts.topic, "show only the messages of this `topic`")
 	markExclusive(cmd, "path", "all-paths")
-
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		return opts.parse(c, args)
-	}
 	return cmd
 }
 

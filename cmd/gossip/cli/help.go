@@ -113,7 +113,8 @@ func (r *helpResult) addFlags(set *pflag.FlagSet, shared bool) {
 
 // newHelpCommand replaces cobra's own help, which does not fail on an unknown topic.
 func newHelpCommand(c *cli) *cobra.Command {
-	help := &cobra.Command{
+	var show func() error
+	return &cobra.Command{
 		Use:   "help [command or topic]",
 		Short: "Show the help of a command or a topic",
 		Long: `
@@ -128,20 +129,20 @@ exit-codes and simulate-metrics are arrays.
 
 ` + exitStatus(),
 		Example: "  gossip help start-network\n  gossip help rumor\n  gossip help simulate-metrics -o json",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return showHelp(c, cmd.Root(), args)
+		PreRunE: func(cmd *cobra.Command, args []string) (err error) {
+			show, err = findHelp(c, cmd.Root(), args)
+			return err
 		},
+		RunE:              func(*cobra.Command, []string) error { return show() },
 		ValidArgsFunction: completeByPosition(completeHelp),
 	}
-
-	c.checkByRunning(help)
-	return help
 }
 
-// showHelp prints the help of a command or a topic, or else describes what has the name in args.
-func showHelp(c *cli, root *cobra.Command, args []string) error {
+// findHelp returns the function that prints the help of a command or a topic, or else describes what has the name in
+// args.
+func findHelp(c *cli, root *cobra.Command, args []string) (show func() error, _ error) {
 	if about, rest, err := root.Find(args); err == nil && len(rest) == 0 {
-		return about.Help()
+		return about.Help, nil
 	}
 
 	name := strings.Join(args, " ")
@@ -151,7 +152,7 @@ func showHelp(c *cli, root *cobra.Command, args []string) error {
 
 	if _, err := fault.LookupKind(name); err == nil {
 		about, _, _ := root.Find([]string{"faults"})
-		return about.Help()
+		return about.Help, nil
 	}
 
 	describers := map[string]string{
@@ -161,21 +162,23 @@ func showHelp(c *cli, root *cobra.Command, args []string) error {
 	}
 	if describer, ok := describers[suggest.KindOf(name)]; ok {
 		about, _, _ := root.Find([]string{describer})
-		return about.RunE(about, []string{name})
+		names := []string{name}
+		show = func() error { return about.RunE(about, names) }
+		return show, about.PreRunE(about, names)
 	}
 
 	if kind, err := topology.Lookup(name); err == nil {
-		return c.print(newTopologyHelpResult(kind))
+		return func() error { return c.print(newTopologyHelpResult(kind)) }, nil
 	}
 	if suggest.KindOf(name) == suggest.Topology { // the name is a list of topologies
-		return showHelp(c, root, []string{"topologies"})
+		return findHelp(c, root, []string{"topologies"})
 	}
 
 	// Tables show the names of metrics in upper case.
 	if metric, ok := measure.LookupMetric(strings.ToLower(name)); ok {
-		return c.print(metricHelpResult{metric})
+		return func() error { return c.print(metricHelpResult{metric}) }, nil
 	}
-	return unknownCommand(root, name)
+	return nil, unknownCommand(root, name)
 }
 
 // completeHelp offers the commands and topics that begin with word. If there are none, it offers such protocols,

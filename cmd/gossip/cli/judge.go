@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"os"
 	"slices"
 	"strconv"
@@ -60,23 +59,20 @@ search, --recovery defaults to 1m, and --timeout to 30s.
   gossip judge -n 25 --rate 100 --latency 100ms -o json \
     --max-messages-per-op 30 --max-latency 600ms -- ./mynode`,
 		Args: checkJudgeArguments,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(cmd *cobra.Command, args []string) error {
 			dash := cmd.ArgsLenAtDash()
 			o.Program = args[dash:]
 			o.givenSettings = listGivenSettings(cmd.LocalFlags(), args[:dash])
-			return o.run(cmd, c, args[:dash])
+			return o.parse(cmd, c, args[:dash])
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return o.run(cmd.Context(), c)
 		},
 		ValidArgsFunction: completeJudge,
 	}
 
 	o.addFlags(cmd, c)
 	cmd.AddCommand(newJudgeTestCommand(c))
-
-	c.checks[cmd] = func(ctx context.Context, args []string) error {
-		dash := cmd.ArgsLenAtDash()
-		o.Program = args[dash:]
-		return o.complete(ctx, c, args[:dash])
-	}
 	return cmd
 }
 

@@ -25,9 +25,10 @@ import (
 // judgeOptions are the arguments and flags of judge. complete turns them into the Config.
 type judgeOptions struct {
 	judge.Config
-	network    networkArgs
-	firstValue int  // the value of --first-value; Config.FirstValue is an int64
-	usesBin    bool // the command takes the program from --bin, and only its arguments after --
+	network       networkArgs
+	typedTopology []string // the arguments TOPOLOGY [PARAM]; empty if a search may choose them
+	firstValue    int      // the value of --first-value; Config.FirstValue is an int64
+	usesBin       bool     // the command takes the program from --bin, and only its arguments after --
 
 	logs  string // the directory of --logs
 	trace string // the file of --trace

@@ -80,7 +80,12 @@ the differences from Maelstrom.
     --time-limit 20 --rate 10 --nemesis partition`,
 		Args:                  cobra.ArbitraryArgs,
 		DisableFlagsInUseLine: true,
-		RunE:                  func(cmd *cobra.Command, args []string) error { return m.run(cmd, c, args) },
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return m.parse(cmd, c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return m.run(cmd.Context(), c)
+		},
 	}
 	cmd.Flags().SortFlags = false
 	m.addFlags(cmd, c)
@@ -188,19 +193,19 @@ func readAvailability(arg string) (fraction float64, err error) {
 	return fraction, err
 }
 
-func (m *maelstromTest) run(cmd *cobra.Command, c *cli, args []string) error {
-	ctx := cmd.Context()
+// parse translates the command line, and checks it as one of judge.
+func (m *maelstromTest) parse(cmd *cobra.Command, c *cli, args []string) error {
 	m.givenSettings = listGivenSettings(cmd.LocalFlags(), nil)
 	topology, err := m.translate(cmd.Flags(), args)
 	if err != nil {
 		return err
 	}
+	return m.judgeOptions.parse(cmd, c, topology)
+}
 
+func (m *maelstromTest) run(ctx context.Context, c *cli) error {
 	if m.searchRuns > 0 {
-		return m.judgeOptions.run(cmd, c, topology)
-	}
-	if err := m.complete(ctx, c, topology); err != nil {
-		return err
+		return m.search(ctx, c)
 	}
 
 	result, err := m.runTests(ctx, c)

@@ -24,21 +24,33 @@ const searchFlags = "search crashes workload seed num-nodes duration rate concur
 	"recovery timeout init-timeout first-value queue-clients probe logs trace ui no-browser listen output " +
 	"bin node-count time-limit latency-dist topology nemesis"
 
-// run judges the program in one run, or in a search.
-func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error {
-	ctx := cmd.Context()
-	if o.searchRuns > 0 {
+// parse reads the arguments TOPOLOGY [PARAM], and checks the flags.
+func (o *judgeOptions) parse(cmd *cobra.Command, c *cli, topology []string) error {
+	isSearch := o.searchRuns > 0
+	if isSearch {
 		if err := checkSearchFlags(cmd.LocalFlags()); err != nil {
 			return err
 		}
 	}
-	if err := o.complete(ctx, c, topology); err != nil {
+
+	o.typedTopology = topology
+	if err := o.complete(cmd.Context(), c, topology); err != nil {
 		return err
 	}
 
-	if o.searchRuns > 0 {
-		return o.search(ctx, c, topology)
+	if isSearch && o.Network.Table != nil { // --latency gives each link its own value, as --latency world does
+		return problem.Usagef("--search does not take --latency %s", o.network.Text("latency")).
+			WithHint("give a delay such as 100ms, or omit --latency")
 	}
+	return nil
+}
+
+// run judges the program in one run, or in a search.
+func (o *judgeOptions) run(ctx context.Context, c *cli) error {
+	if o.searchRuns > 0 {
+		return o.search(ctx, c)
+	}
+
 	result, err := o.judgeUntilFailure(ctx, c, o.repeats, func(int) error { return nil })
 	return o.conclude(ctx, c, result, err)
 }
@@ -61,8 +73,7 @@ func checkSearchFlags(fs *pflag.FlagSet) error {
 }
 
 // searchOptions returns the options of a search, which varies only the settings that the user did not give.
-// o.complete must have been called.
-func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) {
+func (o *judgeOptions) searchOptions() (search.Options, error) {
 	isGiven := o.network.IsGiven
 	s := search.Options{
 		Base:      o.Config,
@@ -82,19 +93,14 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 		},
 	}
 
-	if len(topology) > 0 {
-		s.Fixed.Topology = topology
+	if len(o.typedTopology) > 0 {
+		s.Fixed.Topology = o.typedTopology
 	}
 	if !s.Fixed.Recovery {
 		s.Base.Recovery = search.DefaultRecovery
 	}
 	if !s.Fixed.Timeout {
 		s.Base.Timeout = search.DefaultTimeout
-	}
-
-	if o.Network.Table != nil { // --latency gives each link its own value, as --latency world does
-		return s, problem.Usagef("--search does not take --latency %s", o.network.Text("latency")).
-			WithHint("give a delay such as 100ms, or omit --latency")
 	}
 
 	// Check the program and the log directory at once, so that the search does not fail after minutes.
@@ -106,8 +112,8 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 }
 
 // search looks for a run that the program fails, and reports it.
-func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) error {
-	opts, err := o.searchOptions(topology)
+func (o *judgeOptions) search(ctx context.Context, c *cli) error {
+	opts, err := o.searchOptions()
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ type listMembersResult struct {
 }
 
 func newListMembersCommand(c *cli) *cobra.Command {
+	var node int // 0 if the command chooses the node
 	var tags tag.Filter
 	cmd := &cobra.Command{
 		Use:   "list-members [NODE] [--tag NAME[=VALUE]]...",
@@ -53,23 +54,25 @@ the time that it has left, in parentheses. A member that is dead or has left has
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-members\n  gossip list-members 3 --tag role=cache -o json",
 		Args:    wants("[a node ID]"),
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			node, err = c.parseOptionalNode(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			if len(tags) > 0 {
-				return runListTagged(cmd.Context(), c, args, tags)
+				return runListTagged(cmd.Context(), c, node, tags)
 			}
-			return runListMembers(cmd.Context(), c, args)
+			return runListMembers(cmd.Context(), c, node)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
 	c.addTagFilterFlag(cmd, &tags)
-	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 
-// runListMembers lists the members that the node in args knows. Without an argument, it uses the first node that
-// responds.
-func runListMembers(ctx context.Context, c *cli, args []string) error {
-	ids, network, err := c.openNodeOrAll(args)
+// runListMembers lists the members that a node knows. If node is 0, it uses the first node that responds.
+func runListMembers(ctx context.Context, c *cli, node int) error {
+	ids, network, err := c.openNodeOrAll(node)
 	if err != nil {
 		return err
 	}
@@ -87,15 +90,7 @@ func runListMembers(ctx context.Context, c *cli, args []string) error {
 
 // runListTagged lists the members that have the given tags. Tags are part of the shared state, so it prefers a node
 // that has fetched that state.
-func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) error {
-	node := "" // with "", openNodeForState chooses the node
-	if len(args) > 0 {
-		node = args[0]
-		// Check the argument here, because openNodeForState would accept an empty one.
-		if _, err := c.parseNode(node); err != nil {
-			return err
-		}
-	}
+func runListTagged(ctx context.Context, c *cli, node int, tags tag.Filter) error {
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
@@ -119,23 +114,18 @@ func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) 
 	return c.print(result, network.Record())
 }
 
-// openNodeOrAll opens the network, and returns the node of the first argument, or else all nodes.
-func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network, err error) {
-	if len(args) > 0 {
-		id, network, err := c.openNode(args[0])
-		if err != nil {
-			return nil, nil, err
-		}
-		return []int{id}, network, nil
+// openNodeOrAll opens the network, and returns the given node, or all nodes if that is 0.
+func (c *cli) openNodeOrAll(node int) (ids []int, network *cluster.Network, err error) {
+	if node != 0 {
+		network, err = c.open(node)
+		return []int{node}, network, err
 	}
 
 	if network, err = c.open(); err != nil {
 		return nil, nil, err
 	}
-	for _, node := range network.Record().Nodes {
-		ids = append(ids, node.ID)
-	}
-	return ids, network, nil
+	rec := network.Record()
+	return rec.IDs(), network, nil
 }
 
 func (r listMembersResult) WriteText(p text.Page) error {

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
 	"gossip/internal/live/observe"
@@ -9,7 +11,7 @@ import (
 
 func newListPeersCommand(c *cli) *cobra.Command {
 	const maxDepth = 1_000_000 // no network has longer paths
-	var depth int
+	var node, depth int
 
 	cmd := &cobra.Command{
 		Use:   "list-peers NODE [--depth K]",
@@ -26,22 +28,29 @@ In the topology "dial", a peer is marked outbound if NODE opened the link, and i
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode),
 		Example: "  gossip list-peers 4\n  gossip list-peers 4 --depth 3",
 		Args:    wants("a node ID"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			id, network, err := c.openNode(args[0])
-			if err != nil {
-				return err
-			}
-
-			peers, err := observe.Peers(cmd.Context(), network, id, depth)
-			if err != nil {
-				return err
-			}
-			return c.print(peers, network.Record())
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			node, err = c.parseNode(args[0])
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runListPeers(cmd.Context(), c, node, depth)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
 
 	cmd.Flags().Var(flags.Int(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
-	c.checks[cmd] = c.checkNodes(1)
 	return cmd
+}
+
+func runListPeers(ctx context.Context, c *cli, node, depth int) error {
+	network, err := c.open(node)
+	if err != nil {
+		return err
+	}
+
+	peers, err := observe.Peers(ctx, network, node, depth)
+	if err != nil {
+		return err
+	}
+	return c.print(peers, network.Record())
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -26,7 +27,10 @@ type locateOptions struct {
 	waits   bool
 	timeout time.Duration
 
-	hasTimeout bool // the user has given --timeout, so it is not extended
+	// parse sets these fields.
+	asked      []int // the IDs in nodes; nil for all nodes
+	owner      int   // the ID of ownedBy; 0 without that flag
+	hasTimeout bool  // the user has given --timeout, so it is not extended
 }
 
 func newLocateCommand(c *cli) *cobra.Command {
@@ -63,12 +67,10 @@ disagreement is no error.
   gossip locate
   gossip add-node && gossip locate --owned-by 17 --wait`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			opts.query.Keys = args
-			opts.hasTimeout = cmd.Flags().Changed("timeout")
-			if err := checkWait(cmd.Flags(), opts.waits, opts.timeout); err != nil {
-				return err
-			}
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(c, cmd.Flags(), args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runLocate(cmd.Context(), c, opts)
 		},
 	}
@@ -89,31 +91,49 @@ disagreement is no error.
 	return cmd
 }
 
-func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
-	checkedKeys := opts.query.Keys
-	if opts.ownedBy != "" {
-		// --owned-by adds a key below. It counts toward the limit on the number of keys, so check a placeholder for it.
-		checkedKeys = append(slices.Clone(checkedKeys), "key")
+// parse reads the arguments, and checks the flags.
+func (o *locateOptions) parse(c *cli, given *pflag.FlagSet, keys []string) (err error) {
+	o.query.Keys = keys
+	o.hasTimeout = given.Changed("timeout")
+	if err := checkWait(given, o.waits, o.timeout); err != nil {
+		return err
 	}
-	if err := wire.CheckRingKeys(checkedKeys); err != nil {
+
+	if o.ownedBy != "" {
+		// --owned-by adds a key later. It counts toward the limit on the number of keys, so check a placeholder for it.
+		keys = append(slices.Clone(keys), "key")
+	}
+	if err := wire.CheckRingKeys(keys); err != nil {
 		return problem.AsUsage(err)
 	}
 
-	network, nodes, err := openRing(c, opts.nodes)
+	if o.nodes != "" && o.nodes != "all" {
+		if o.asked, err = c.parseNodeList(o.nodes); err != nil {
+			return err
+		}
+	}
+	if o.ownedBy != "" {
+		o.owner, err = c.parseNode(o.ownedBy)
+	}
+	return err
+}
+
+func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
+	network, err := openRing(c, opts.asked)
 	if err != nil {
 		return err
 	}
-	if opts.ownedBy != "" {
-		key, err := findOwnedKey(ctx, c, network, opts.ownedBy)
+	if opts.owner != 0 {
+		key, err := findOwnedKey(ctx, network, opts.owner)
 		if err != nil {
 			return err
 		}
 		opts.query.Keys = append(opts.query.Keys, key)
 	}
 
-	ask := observe.CompareRings(nodes, opts.query.Replicas)
+	ask := observe.CompareRings(opts.asked, opts.query.Replicas)
 	if len(opts.query.Keys) > 0 {
-		ask = observe.Locate(nodes, opts.query)
+		ask = observe.Locate(opts.asked, opts.query)
 	}
 
 	if opts.waits {
@@ -130,32 +150,23 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	return c.print(answers, network.Record())
 }
 
-// openRing opens the network, which must have a membership with tokens. list is the value of --node. The result nodes
-// holds the IDs in that list, and is nil if all nodes are to be asked.
-func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err error) {
-	if list != "" && list != "all" {
-		if nodes, err = c.parseNodeList(list); err != nil {
-			return nil, nil, err
-		}
+// openRing opens the network, which must have the given nodes, and a membership with tokens.
+func openRing(c *cli, nodes []int) (*cluster.Network, error) {
+	network, err := c.open(nodes...)
+	if err != nil {
+		return nil, err
 	}
 
-	if network, err = c.open(nodes...); err != nil {
-		return nil, nil, err
-	}
 	if rec := network.Record(); !rec.HasTokens() {
-		return nil, nil, problem.Usagef("network %q has no ring: its membership has no tokens", rec.Network).
+		return nil, problem.Usagef("network %q has no ring: its membership has no tokens", rec.Network).
 			WithHint("start a network that has them: gossip start-network --membership " +
 				catalog.MembershipsWithTokens()[0])
 	}
-	return network, nodes, nil
+	return network, nil
 }
 
-// findOwnedKey returns a key that belongs to the node that arg names.
-func findOwnedKey(ctx context.Context, c *cli, network *cluster.Network, arg string) (string, error) {
-	owner, err := c.parseNode(arg)
-	if err != nil {
-		return "", err
-	}
+// findOwnedKey returns a key that belongs to a node.
+func findOwnedKey(ctx context.Context, network *cluster.Network, owner int) (string, error) {
 	if err := network.CheckNode(owner); err != nil {
 		return "", err
 	}

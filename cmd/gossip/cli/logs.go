@@ -41,12 +41,11 @@ trace, has its content in the field "text":
 ` + exitStatus(exitNotRunning, exitNoSuchNode),
 		Example: "  gossip logs 3\n  gossip logs -n 20 -f",
 		Args:    wants("[a node ID]"),
-		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			if len(args) > 0 {
-				if opts.node, err = c.parseNode(args[0]); err != nil {
-					return err
-				}
-			}
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			opts.node, err = c.parseOptionalNode(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runLogs(cmd.Context(), c, opts)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
@@ -55,7 +54,6 @@ trace, has its content in the field "text":
 	cmd.Flags().BoolVarP(&opts.follow, "follow", "f", false, "keep printing new log lines as they are written")
 	cmd.Flags().VarP(flags.Int(&opts.maxLines, 0, 0, 1<<30), "lines", "n",
 		"show only the last `N` lines; 0 shows all lines")
-	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 

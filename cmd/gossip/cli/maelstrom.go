@@ -37,6 +37,7 @@ type maelstromOptions struct {
 
 func newMaelstromCommand(c *cli) *cobra.Command {
 	var o maelstromOptions
+	var cfg maelstrom.Config
 	cmd := &cobra.Command{
 		Use:   "maelstrom [TOPOLOGY [PARAM]]",
 		Short: "Run as a node under Jepsen's Maelstrom test harness",
@@ -57,8 +58,11 @@ The parameter linger, the time for which a node collects packets into one batch,
   gossip maelstrom given --protocol plumtree --param linger=0`,
 		Args:              wantsTopology("[TOPOLOGY]"),
 		ValidArgsFunction: completeTopology,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return runMaelstrom(cmd.Context(), c, o, args)
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			return o.parse(c, &cfg, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runMaelstrom(cmd.Context(), c, cfg)
 		},
 	}
 
@@ -73,8 +77,10 @@ The parameter linger, the time for which a node collects packets into one batch,
 	return cmd
 }
 
-func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string) (err error) {
-	cfg := maelstrom.Config{Log: slog.New(slog.NewTextHandler(c.err, nil)), Counter: o.counter}
+// parse fills in the config from the arguments and flags.
+func (o *maelstromOptions) parse(c *cli, cfg *maelstrom.Config, args []string) (err error) {
+	cfg.Log = slog.New(slog.NewTextHandler(c.err, nil))
+	cfg.Counter = o.counter
 	if cfg.Protocol, err = o.parseProtocol(); err != nil {
 		return err
 	}
@@ -84,14 +90,12 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		args = []string{maelstromTopology}
 	}
 	if args[0] == givenTopology {
-		err = o.checkGivenTopology(args)
-	} else {
-		err = o.useOwnTopology(c, &cfg, args)
+		return o.checkGivenTopology(args)
 	}
-	if err != nil {
-		return err
-	}
+	return o.useOwnTopology(c, cfg, args)
+}
 
+func runMaelstrom(ctx context.Context, c *cli, cfg maelstrom.Config) error {
 	c.noteAdaptations(cfg.Protocol)
 	if c.errTerminal {
 		c.inform("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")

@@ -67,8 +67,7 @@ func canRepeat(args []string) bool {
 
 // program describes the commands to package suggest. Call release when the description is no longer needed.
 func (c *cli) program(ctx context.Context) (_ suggest.Program, release func()) {
-	owner := c.silentCopy()
-	root := newRootCommand(owner, allCommands())
+	root := newRootCommand(c.silentCopy(), allCommands())
 	root.InitDefaultHelpCmd()
 
 	// Suggestions use the completions of flags. A canceled context keeps those from asking any node.
@@ -80,7 +79,6 @@ func (c *cli) program(ctx context.Context) (_ suggest.Program, release func()) {
 
 	// Cobra keeps every flag that has a completion in a global map, and with it all that the flag refers to.
 	release = func() {
-		clear(owner.checks)
 		for _, cmd := range commandTree(root) {
 			cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Value = nil })
 		}
@@ -98,8 +96,8 @@ func (c *cli) silentCopy() *cli {
 	return newCLI(streams{out: bufio.NewWriter(io.Discard), err: io.Discard, getenv: c.getenv})
 }
 
-// checkCommandLine returns the error with which a command line would be refused. It runs the command's check instead
-// of the command; see cli.checks.
+// checkCommandLine returns the error with which a command line would be refused. It runs the PreRunE of the
+// command, which has no effects, and not its RunE.
 func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -111,12 +109,7 @@ func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
 		if !cmd.Runnable() {
 			cmd.Args = wants()
 		}
-		cmd.RunE = func(cmd *cobra.Command, args []string) error {
-			if check := c.checks[cmd]; check != nil {
-				return check(ctx, args)
-			}
-			return nil
-		}
+		cmd.RunE = func(*cobra.Command, []string) error { return nil }
 	}
 	return root.ExecuteContext(ctx)
 }

@@ -46,15 +46,17 @@ With --open, the node accepts any caller. GOSSIP_OPEN=1 has the same effect, but
   gossip node --id 5 --listen 127.0.0.1:9005 --run lab3 --protocol averaging \
     --value 36.6`,
 		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			o.Network = c.network
-			o.StateDir = c.stateDir
-
+		PreRunE: func(*cobra.Command, []string) error {
 			if err := preset.SetFlags(o.Settings); err != nil {
 				return err
 			}
 			preset.SetParams()
 			notePreset(c, &preset, nil)
+			return o.Check()
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.Network = c.network
+			o.StateDir = c.stateDir
 			return o.Run(cmd.Context(), c.err)
 		},
 	}

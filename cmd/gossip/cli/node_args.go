@@ -56,6 +56,14 @@ func (c *cli) parseNode(arg string) (int, error) {
 	return withNodeNames(c, func(names nodename.Table) (int, error) { return names.Find(arg) })
 }
 
+// parseOptionalNode returns the node that the first argument names, or 0 if there are no arguments.
+func (c *cli) parseOptionalNode(args []string) (int, error) {
+	if len(args) == 0 {
+		return 0, nil
+	}
+	return c.parseNode(args[0])
+}
+
 // parseNodeList returns the nodes of a comma-separated list of nodes and ranges.
 func (c *cli) parseNodeList(arg string) ([]int, error) {
 	return withNodeNames(c, func(names nodename.Table) ([]int, error) { return names.FindAll(arg) })
@@ -87,15 +95,6 @@ func (c *cli) parseNodes(args []string) (ids []int, _ error) {
 		ids = append(ids, listed...)
 	}
 	return ids, nil
-}
-
-// openNode returns the node that an argument names, and its network.
-func (c *cli) openNode(arg string) (id int, network *cluster.Network, err error) {
-	if id, err = c.parseNode(arg); err != nil {
-		return id, nil, err
-	}
-	network, err = c.open(id)
-	return id, network, err
 }
 
 // cutTag splits NODES:NAME=VALUE at the first colon that is not part of the name of a node.
@@ -137,22 +136,4 @@ func (c *cli) noteHubs(rec record.Network) {
 	if fault.Degrees(rec.Degree).LacksHubs(rec.IDs()) {
 		c.noteEach(fault.NoHubsNote)
 	}
-}
-
-// checkNodes returns the check for a command whose first count arguments are one node each; see cli.checks.
-func (c *cli) checkNodes(count int) func(context.Context, []string) error {
-	return func(_ context.Context, args []string) error {
-		for _, arg := range args[:min(count, len(args))] {
-			if _, err := c.parseNode(arg); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-}
-
-// checkNodeLists is the check for a command with the arguments NODE...; see cli.checks.
-func (c *cli) checkNodeLists(_ context.Context, args []string) error {
-	_, err := c.parseNodes(args)
-	return err
 }

@@ -40,13 +40,16 @@ func (s *streams) printJSON(v any) error {
 	return err
 }
 
+// A result is what a command prints. Its fields are its JSON.
+type result interface{ WriteText(text.Page) error }
+
 // print prints a result as JSON or text. For a result about a network, pass the network's record as the optional
 // argument; see page.
-func (c *cli) print(result interface{ WriteText(text.Page) error }, optionalRecord ...record.Network) error {
+func (c *cli) print(r result, optionalRecord ...record.Network) error {
 	if c.wantsJSON() {
-		return c.printJSON(result)
+		return c.printJSON(r)
 	}
-	return result.WriteText(c.page(optionalRecord...))
+	return r.WriteText(c.page(optionalRecord...))
 }
 
 // page returns the writer for a result as text. It uses colors if the terminal shows them. With the optional record of

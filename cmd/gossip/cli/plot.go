@@ -32,6 +32,7 @@ type plotOptions struct {
 
 func newPlotCommand(c *cli) *cobra.Command {
 	var opts plotOptions
+	var file graphFile
 	cmd := &cobra.Command{
 		Use:   "plot [FILE]",
 		Short: "Plot the network, or how a message spread",
@@ -64,11 +65,11 @@ commands follow the same rule.
   gossip plot --message "Hello World" spread.pdf
   gossip plot -N demo demo.gexf`,
 		Args: wants("[file]"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			file, err := opts.parse(c, args)
-			if err != nil {
-				return err
-			}
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			file, err = opts.parse(c, args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runPlot(cmd.Context(), c, opts, file)
 		},
 		ValidArgsFunction: completeByPosition(completeFiles(graphFileEndings()...)),
@@ -77,11 +78,6 @@ commands follow the same rule.
 	cmd.Flags().Var(flags.Text(&opts.message, "", "a message ID or text"), "message",
 		"plot how this `message` spread, given by its ID or its text")
 	opts.header.addFlags(cmd.Flags())
-
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		_, err := opts.parse(c, args)
-		return err
-	}
 	return cmd
 }
 

@@ -25,7 +25,8 @@ type presetResult struct {
 type presetList []presetResult
 
 func newPresetsCommand(c *cli) *cobra.Command {
-	cmd := &cobra.Command{
+	var found result
+	return &cobra.Command{
 		Use:   "presets [NAME]",
 		Short: "List the presets of real systems, or print one",
 		Long: `
@@ -45,25 +46,30 @@ example, if you choose another protocol, the parameters of the preset's protocol
   gossip simulate --preset ethereum --protocol gossipsub,dedup
   gossip start-network --preset libp2p -n 32`,
 		Args: wants("[the name of a preset]"),
-		RunE: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				var list presetList
-				for _, p := range scenario.Presets() {
-					list = append(list, newPresetResult(p))
-				}
-				return c.print(list)
-			}
-
-			p, err := scenario.LookupPreset(args[0])
-			if err != nil {
-				return err
-			}
-			return c.print(newPresetResult(p))
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			found, err = describePresets(args)
+			return err
 		},
+		RunE:              func(*cobra.Command, []string) error { return c.print(found) },
 		ValidArgsFunction: completeByPosition(completePresets),
 	}
-	c.checkByRunning(cmd)
-	return cmd
+}
+
+// describePresets returns the preset that args name, or the list of all.
+func describePresets(args []string) (result, error) {
+	if len(args) == 0 {
+		var list presetList
+		for _, row := range scenario.Presets() {
+			list = append(list, newPresetResult(row))
+		}
+		return list, nil
+	}
+
+	row, err := scenario.LookupPreset(args[0])
+	if err != nil {
+		return nil, err
+	}
+	return newPresetResult(row), nil
 }
 
 func newPresetResult(p scenario.Preset) presetResult {

@@ -54,6 +54,7 @@ func (r removeNodeResult) WriteText(p text.Page) error {
 }
 
 func newRemoveNodeCommand(c *cli) *cobra.Command {
+	var ids []int
 	var opts cluster.RemoveOptions
 	cmd := &cobra.Command{
 		Use:   "remove-node NODE... [--rewire]",
@@ -75,22 +76,21 @@ had crashed. If another node has missed the removal and still has the node on it
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 3 5 9..12\n  gossip remove-node 9 --rewire",
 		Args:    wantsNodes,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return runRemoveNode(cmd.Context(), c, args, opts)
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			ids, err = c.parseNodes(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runRemoveNode(cmd.Context(), c, ids, opts)
 		},
 		ValidArgsFunction: completeList(c.completeNodes),
 	}
 
 	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "link the peers of each removed node to each other")
-	c.checks[cmd] = c.checkNodeLists
 	return cmd
 }
 
-func runRemoveNode(ctx context.Context, c *cli, args []string, opts cluster.RemoveOptions) error {
-	ids, err := c.parseNodes(args)
-	if err != nil {
-		return err
-	}
+func runRemoveNode(ctx context.Context, c *cli, ids []int, opts cluster.RemoveOptions) error {
 	network, err := c.open()
 	if err != nil {
 		return err

@@ -54,11 +54,14 @@ value. --node then also accepts the program's names for its nodes: n0 is node 1.
   gossip replay run.jsonl --plain --node 7 --until 50ms
   gossip replay run.jsonl -o json`,
 		Args: wants("FILE"),
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(_ *cobra.Command, args []string) error {
 			if err := flags.Text(&opts.file, "", fileNoun).Set(args[0]); err != nil {
 				return problem.Usagef("FILE is empty: %v", err).
 					WithHint(createTraceHint)
 			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runReplay(cmd.Context(), c, &opts)
 		},
 		ValidArgsFunction: completeByPosition(completeFiles()),

@@ -21,6 +21,7 @@ import (
 
 func newReproduceCommand(c *cli) *cobra.Command {
 	var opts reproduce.Options
+	var tables []reproduce.Table
 	var list bool
 	var dataPath string
 	var figure figureOptions
@@ -35,22 +36,22 @@ func newReproduceCommand(c *cli) *cobra.Command {
   gossip reproduce learning --data spambase.data
   gossip reproduce -o json`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(cmd *cobra.Command, args []string) (err error) {
 			opts.Seed = seed.Value
 			opts.Memory = proc.LimitHeap()
 			if err := readSpambase(cmd.Context(), &opts, dataPath, args); err != nil {
 				return err
 			}
-			tables, err := findTables(args, opts)
-			if err != nil {
+
+			tables, err = findTables(args, opts)
+			if err != nil || list {
 				return err
 			}
+			return checkReproducePlot(&figure, tables, dataPath)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			if list {
 				return c.print(tableList(tables))
-			}
-
-			if err := checkReproducePlot(&figure, tables, dataPath); err != nil {
-				return err
 			}
 			return runReproduce(cmd.Context(), c, tables, figure)
 		},

@@ -28,6 +28,7 @@ func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
 }
 
 func newRestartNodeCommand(c *cli) *cobra.Command {
+	var ids []int
 	cmd := &cobra.Command{
 		Use:   "restart-node NODE...",
 		Short: "Restart nodes in new processes, one after the other",
@@ -49,21 +50,20 @@ node keeps its tokens.
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip restart-node 12\n  gossip restart-node 1..16",
 		Args:    wantsNodes,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return runRestartNode(cmd.Context(), c, args)
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			ids, err = c.parseNodes(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runRestartNode(cmd.Context(), c, ids)
 		},
 		ValidArgsFunction: completeList(c.completeNodes),
 	}
 
-	c.checks[cmd] = c.checkNodeLists
 	return cmd
 }
 
-func runRestartNode(ctx context.Context, c *cli, args []string) error {
-	ids, err := c.parseNodes(args)
-	if err != nil {
-		return err
-	}
+func runRestartNode(ctx context.Context, c *cli, ids []int) error {
 	network, err := c.open(ids...)
 	if err != nil {
 		return err

@@ -8,10 +8,12 @@ import (
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/settings"
+	"gossip/topology"
 )
 
 func newRestructureNetworkCommand(c *cli) *cobra.Command {
 	var given topologyArgs
+	var spec topology.Spec
 	cmd := &cobra.Command{
 		Use:   "restructure-network TOPOLOGY [PARAM]",
 		Short: "Change the topology of the running network",
@@ -28,41 +30,39 @@ position of the same name in it. The other nodes get the remaining positions and
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random-regular 4 --seed 7",
 		Args:    wantsTopology("a topology: " + text.Or(kindNames())),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			spec, err := given.spec(args)
-			if err != nil {
-				return err
-			}
-
-			network, err := c.open()
-			if err != nil {
-				return err
-			}
-			report, err := network.Restructure(cmd.Context(), spec)
-			if err != nil {
-				return err
-			}
-
-			given.noteSeed(c)
-			c.printNotes(note.Of(note.Graph, network.Record().File.Note))
-			if report.AreDeadLeftOut {
-				c.warn("%s dead and left without peers, because this topology fits only the live nodes; "+
-					"gossip connect adds a link", text.NodesAre(report.Dead))
-			} else {
-				c.noteDead(report.Dead)
-			}
-			c.noteSplit(report.Components, len(report.Components) > 1)
-			return c.printNodes(report, network.Record(), "Restructured", "%s now has", report.Nodes)
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			spec, err = given.spec(args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runRestructure(cmd.Context(), c, &given, spec)
 		},
 		ValidArgsFunction: completeTopology,
 	}
 
 	given.addTo(cmd, settings.Restructure)
 	c.addListFlags(cmd)
+	return cmd
+}
 
-	c.checks[cmd] = func(_ context.Context, args []string) error {
-		_, err := given.spec(args)
+func runRestructure(ctx context.Context, c *cli, given *topologyArgs, spec topology.Spec) error {
+	network, err := c.open()
+	if err != nil {
 		return err
 	}
-	return cmd
+	report, err := network.Restructure(ctx, spec)
+	if err != nil {
+		return err
+	}
+
+	given.noteSeed(c)
+	c.printNotes(note.Of(note.Graph, network.Record().File.Note))
+	if report.AreDeadLeftOut {
+		c.warn("%s dead and left without peers, because this topology fits only the live nodes; "+
+			"gossip connect adds a link", text.NodesAre(report.Dead))
+	} else {
+		c.noteDead(report.Dead)
+	}
+	c.noteSplit(report.Components, len(report.Components) > 1)
+	return c.printNodes(report, network.Record(), "Restructured", "%s now has", report.Nodes)
 }

@@ -51,13 +51,13 @@ from polling the nodes. Their rows are at least 100ms apart, and a row has no va
   gossip run -n 32 --latency 50ms..200ms --runs 5 -o json
   gossip run experiment.toml`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := opts.readForRun(cmd.Context(), c, args); err != nil {
-				return err
-			}
-
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parseRun(cmd.Context(), c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			release := holdSignals() // the temporary network must be stopped
 			defer release()
+
 			return runSimulate(cmd.Context(), c, opts)
 		},
 		ValidArgsFunction: completeTopologyOrFile,
@@ -73,18 +73,11 @@ from polling the nodes. Their rows are at least 100ms apart, and a row has no va
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
 	settings.MarkEveryday(cmd.Flags(), "output")
-
-	c.checks[cmd] = func(ctx context.Context, args []string) error {
-		if err := opts.readForRun(ctx, c, args); err != nil {
-			return err
-		}
-		return opts.checkDesign(ctx)
-	}
 	return cmd
 }
 
-// readForRun fills the scenario from the command line of gossip run, whose arguments are a topology or a file.
-func (o *simulateOptions) readForRun(ctx context.Context, c *cli, args []string) error {
+// parseRun is parse for the command line of gossip run, whose arguments are a topology or a file.
+func (o *simulateOptions) parseRun(ctx context.Context, c *cli, args []string) error {
 	if len(args) == 1 && namesScenario(args[0]) {
 		o.useFileArgument(c, args[0])
 	} else {
@@ -97,7 +90,7 @@ func (o *simulateOptions) readForRun(ctx context.Context, c *cli, args []string)
 	if o.IsGiven("trace-hash") {
 		c.warn("--trace-hash has no effect, because only the simulator repeats its events exactly")
 	}
-	return nil
+	return o.plan(ctx, c)
 }
 
 // namesScenario reports whether an argument is an existing file, or looks like the path of a missing one.

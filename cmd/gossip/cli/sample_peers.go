@@ -22,6 +22,7 @@ import (
 type samplePeersResult wire.SampleReply
 
 func newSamplePeersCommand(c *cli) *cobra.Command {
+	var node int
 	var query wire.SampleRequest
 	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID) // not a flag: it parses the argument COUNT
 	cmd := &cobra.Command{
@@ -50,14 +51,19 @@ You can use this for load balancing, because --by uniform returns every matching
   gossip sample-peers 4 3 --by tail
   gossip sample-peers 4 --tag service=web --tag healthy`,
 		Args: wants("a node ID", "[a peer count]"),
-		RunE: func(cmd *cobra.Command, args []string) error {
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
 			if len(args) > 1 {
 				if err := count.Set(args[1]); err != nil {
 					return problem.Usagef("invalid COUNT %q: %v", args[1], err).
 						WithHint("gossip sample-peers 4 3")
 				}
 			}
-			return runSamplePeers(cmd.Context(), c, args[0], query)
+
+			node, err = c.parseNode(args[0])
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runSamplePeers(cmd.Context(), c, node, query)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
@@ -66,12 +72,11 @@ You can use this for load balancing, because --by uniform returns every matching
 		"`order` in which members are chosen: uniform, head or tail")
 	c.addTagFilterFlag(cmd, (*tag.Filter)(&query.Tags))
 	registerCompletions(cmd, map[string]completer{"by": completeWords(sample.Orders()...)})
-	c.checks[cmd] = c.checkNodes(1)
 	return cmd
 }
 
-func runSamplePeers(ctx context.Context, c *cli, node string, query wire.SampleRequest) error {
-	id, network, err := c.openNode(node)
+func runSamplePeers(ctx context.Context, c *cli, id int, query wire.SampleRequest) error {
+	network, err := c.open(id)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
@@ -44,11 +44,21 @@ also skips the batching delay (the protocol parameter linger).
 
 `
 
+// sendMessageOptions are the arguments and flags of send-message.
+type sendMessageOptions struct {
+	observe.PublishOptions
+	node       int
+	text       string
+	readsInput bool // the messages are the lines of standard input
+
+	waits bool                // --wait was given
+	wait  observe.WaitOptions // with --wait, PublishOptions.Wait points to it
+}
+
 func newSendMessageCommand(c *cli) *cobra.Command {
-	var opts observe.PublishOptions
-	var waits bool
+	var opts sendMessageOptions
 	show := c.progress()
-	wait := observe.WaitOptions{
+	opts.wait = observe.WaitOptions{
 		Coverage: 1,
 		Progress: func(reached, live int) { show("reached %d of %s", reached, text.Amount(live, "node")) },
 	}
@@ -68,31 +78,14 @@ func newSendMessageCommand(c *cli) *cobra.Command {
   gossip send-message 1 alarm --urgent
   seq 100000 | gossip send-message 1 - --wait`,
 		Args: wants("a node ID", "a message text"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			node, err := c.parseNode(args[0])
-			if err != nil {
-				return err
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(c, cmd.Flags(), args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if opts.readsInput {
+				return runSendLines(cmd.Context(), c, opts.node, opts.PublishOptions)
 			}
-
-			if err := checkWait(cmd.Flags(), waits, wait.Timeout); err != nil {
-				return err
-			}
-			if waits {
-				// An explicit --timeout has two effects: it is never extended, and the wait goes on even if a fault
-				// without an end time cuts nodes off.
-				hasTimeout := cmd.Flags().Changed("timeout")
-				wait.Patient = !hasTimeout
-				wait.AwaitsHeal = hasTimeout
-				opts.Wait = &wait
-			}
-
-			// The text "-" means standard input, unless it follows --, which makes it an ordinary message.
-			dash := cmd.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
-			textFollowsDash := dash >= 0 && dash != len(args)
-			if args[1] == "-" && !textFollowsDash {
-				return runSendLines(cmd.Context(), c, node, opts)
-			}
-			return runSendMessage(cmd.Context(), c, node, args[1], opts)
+			return runSendMessage(cmd.Context(), c, opts.node, opts.text, opts.PublishOptions)
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
@@ -102,22 +95,41 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 		"with flood, how many times a node may forward the message to each peer, from 1 to 64")
 	c.addTopicFlag(cmd, &opts.Topic, "send to the subscribers of this `topic` only")
 	fs.BoolVar(&opts.IsUrgent, "urgent", false, "overtake the ordinary messages that wait on busy links")
-	fs.BoolVar(&waits, "wait", false, "wait until the message has reached the live nodes")
-	fs.Var(&wait.Coverage, "coverage",
+	fs.BoolVar(&opts.waits, "wait", false, "wait until the message has reached the live nodes")
+	fs.Var(&opts.wait.Coverage, "coverage",
 		"with --wait, the `fraction` of live nodes that the message must reach, such as 99% or 0.99")
-	fs.DurationVar(&wait.Timeout, "timeout", 10*time.Second, "with --wait, the maximum time to wait")
+	fs.DurationVar(&opts.wait.Timeout, "timeout", 10*time.Second, "with --wait, the maximum time to wait")
 	registerCompletions(cmd, map[string]completer{"coverage": completeWords("100%", "99%", "90%", "50%")})
-
-	c.checks[cmd] = func(ctx context.Context, args []string) error {
-		return cmp.Or(c.checkNodes(1)(ctx, args), checkWait(fs, waits, wait.Timeout))
-	}
 	return cmd
 }
 
-func runSendMessage(ctx context.Context, c *cli, node int, text string, opts observe.PublishOptions) error {
-	if err := observe.CheckText(text); err != nil {
+// parse reads the arguments, and checks the flags.
+func (o *sendMessageOptions) parse(c *cli, given *pflag.FlagSet, args []string) (err error) {
+	if o.node, err = c.parseNode(args[0]); err != nil {
 		return err
 	}
+	if err := checkWait(given, o.waits, o.wait.Timeout); err != nil {
+		return err
+	}
+
+	if o.waits {
+		// An explicit --timeout has two effects: it is never extended, and the wait goes on even if a fault without an
+		// end time cuts nodes off.
+		hasTimeout := given.Changed("timeout")
+		o.wait.Patient = !hasTimeout
+		o.wait.AwaitsHeal = hasTimeout
+		o.Wait = &o.wait
+	}
+
+	// The text "-" means standard input, unless it follows --, which makes it an ordinary message.
+	o.text = args[1]
+	dash := given.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
+	textFollowsDash := dash >= 0 && dash != len(args)
+	o.readsInput = o.text == "-" && !textFollowsDash
+	return observe.CheckText(o.text)
+}
+
+func runSendMessage(ctx context.Context, c *cli, node int, text string, opts observe.PublishOptions) error {
 	network, err := c.open(node)
 	if err != nil {
 		return err

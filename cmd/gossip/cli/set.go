@@ -106,23 +106,30 @@ The command returns as soon as another node also holds the write, and warns if n
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
 
-	node := c.addNodeFlag(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		readsInput := cmd.Name() == string(crdt.Set) && len(args) == 1 // a single argument is always "-"
-		if readsInput {
-			return runSetLines(cmd.Context(), c, *node)
-		}
+	var node nodeFlag
+	node.addTo(c, cmd)
 
-		w, err := crdt.ParseWrite(append([]string{cmd.Name()}, args...))
-		if err != nil {
-			return problem.AsUsage(err)
+	var write crdt.Write
+	var readsInput bool
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) (err error) {
+		readsInput = cmd.Name() == string(crdt.Set) && len(args) == 1 // a single argument is always "-"
+		if !readsInput {
+			if write, err = crdt.ParseWrite(append([]string{cmd.Name()}, args...)); err != nil {
+				return problem.AsUsage(err)
+			}
 		}
-		return runWrite(cmd.Context(), c, *node, w)
+		return node.parse(c)
+	}
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if readsInput {
+			return runSetLines(cmd.Context(), c, node.id)
+		}
+		return runWrite(cmd.Context(), c, node.id, write)
 	}
 	return cmd
 }
 
-func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
+func runWrite(ctx context.Context, c *cli, node int, w crdt.Write) error {
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
@@ -145,7 +152,7 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 }
 
 // runSetLines sends each line of standard input as a write, for "set -".
-func runSetLines(ctx context.Context, c *cli, node string) error {
+func runSetLines(ctx context.Context, c *cli, node int) error {
 	// Check all lines before the first write, so that a bad line changes nothing. A terminal or a pipe may block.
 	input, err := parallel.Interruptible(ctx, func() (*load.Pairs, error) { return load.CheckPairs(c.in) })
 	if err != nil {

@@ -19,6 +19,8 @@ type setInputResult struct {
 }
 
 func newSetInputCommand(c *cli) *cobra.Command {
+	var input float64
+	var node nodeFlag
 	cmd := &cobra.Command{
 		Use:   "set-input NUMBER",
 		Short: "Change the value that a node contributes to the mean",
@@ -31,21 +33,23 @@ that computes a median reads the inputs only when the nodes start, and refuses t
 		Example: "  gossip start-network --protocol pushsum --values uniform:0..100\n" +
 			"  gossip set-input 1000 --node 3",
 		Args: wants("a number"),
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			if input, err = nodecmd.ParseInput(args[0]); err != nil {
+				return problem.Usagef("invalid input %q: %v", args[0], err)
+			}
+			return node.parse(c)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runSetInput(cmd.Context(), c, node.id, input)
+		},
 	}
 
 	markSignedArgument(cmd, 0)
-	node := c.addNodeFlag(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		input, err := nodecmd.ParseInput(args[0])
-		if err != nil {
-			return problem.Usagef("invalid input %q: %v", args[0], err)
-		}
-		return runSetInput(cmd.Context(), c, *node, input)
-	}
+	node.addTo(c, cmd)
 	return cmd
 }
 
-func runSetInput(ctx context.Context, c *cli, node string, input float64) error {
+func runSetInput(ctx context.Context, c *cli, node int, input float64) error {
 	id, network, err := c.openNodeOrFirst(ctx, node)
 	if err != nil {
 		return err

@@ -89,11 +89,14 @@ paused node gets it when it comes back.
 		return wants("nodes", noun)(cmd, args[:min(len(args), 2)]) // any number of further arguments may follow
 	}
 
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		change, err := parse(args[1:])
-		if err != nil {
+	var change tag.Change
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) (err error) {
+		if change, err = parse(args[1:]); err != nil {
 			return problem.Usagef("%v", err).WithHint("usage: " + cmd.UseLine())
 		}
+		return nil
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return runTagChange(cmd.Context(), c, args[0], change, seed)
 	}
 

@@ -79,21 +79,15 @@ The metrics of the shared state and of the graph, except degree, still cover the
   gossip simulate --protocol rumor --per node --metrics t,sent_bytes -o csv
   gossip simulate --preset consul-lan -n 100 --fault 'crash 7 at 1s'`,
 		Args: cobra.ArbitraryArgs,
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(cmd.Context(), c, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !opts.ui {
-				c.warnUnused("no-browser listen", "without --ui")
-			}
-			if opts.merge {
+			switch {
+			case opts.merge:
 				return runMerge(cmd.Context(), c, opts, args)
-			}
-			if opts.shard.Count > 0 && cmd.Flags().Changed("output") && !c.wantsJSON() {
-				return problem.Usagef("--shard prints JSON, not %s", c.output).
-					WithHint("omit -o here, and pass it to --merge instead")
-			}
-
-			opts.Topology = args
-			if err := opts.read(cmd.Context()); err != nil {
-				return err
+			case opts.ui:
+				return opts.openWebUI(cmd.Context(), c)
 			}
 			return runSimulate(cmd.Context(), c, opts)
 		},
@@ -116,32 +110,49 @@ The metrics of the shared state and of the graph, except degree, still cover the
 	for _, other := range []string{"trace", "plot", "output", "among", "per", "against"} {
 		markExclusive(cmd, "ui", other)
 	}
-
-	c.checks[cmd] = func(ctx context.Context, args []string) error {
-		opts.Topology = args
-		if err := opts.read(ctx); err != nil {
-			return err
-		}
-		return opts.checkDesign(ctx)
-	}
 	return cmd
 }
 
-// runSimulate makes the runs of an experiment and prints the results.
-func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
-	inputNotes := opts.InputNotes                      // after an interrupt, opts.design may still be changing opts
-	d, err := parallel.Interruptible(ctx, opts.design) // reading an input from a pipe may block
+// parse reads the arguments of gossip simulate, and checks the flags.
+func (o *simulateOptions) parse(ctx context.Context, c *cli, args []string) error {
+	if !o.ui {
+		c.warnUnused("no-browser listen", "without --ui")
+	}
+	if o.merge { // the files of the shards have the settings
+		return nil
+	}
+	if o.shard.Count > 0 && c.flags.Changed("output") && !c.wantsJSON() {
+		return problem.Usagef("--shard prints JSON, not %s", c.output).
+			WithHint("omit -o here, and pass it to --merge instead")
+	}
+
+	o.Topology = args
+	if err := o.read(ctx); err != nil {
+		return err
+	}
+	return o.plan(ctx, c)
+}
+
+// plan designs the experiment, and checks that its results can be shown as the flags ask. It makes no run.
+func (o *simulateOptions) plan(ctx context.Context, c *cli) (err error) {
+	inputNotes := o.InputNotes                      // after an interrupt, o.design may still be changing o
+	d, err := parallel.Interruptible(ctx, o.design) // reading an input from a pipe may block
 	if err != nil {
 		c.noteEach(inputNotes...) // they may explain the error
 		return err
 	}
-	if opts.ui {
-		return opts.openWebUI(ctx, c, d)
-	}
 
-	if err := opts.check(d); err != nil {
+	o.experiment = d
+	if o.ui {
+		o.query, err = webUIQuery(d)
 		return err
 	}
+	return o.check(d)
+}
+
+// runSimulate makes the runs of an experiment and prints the results.
+func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
+	d := opts.experiment
 	d.Shard = opts.shard
 	if err := d.Fit(proc.LimitHeap()); err != nil {
 		return err
@@ -166,27 +177,13 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	return opts.runSweep(ctx, c, d)
 }
 
-// checkDesign returns the error with which the experiment would be refused, and makes no run.
-func (o *simulateOptions) checkDesign(ctx context.Context) error {
-	d, err := parallel.Interruptible(ctx, o.design)
-	if err != nil {
-		return err
-	}
-	return o.check(d)
-}
-
 // openWebUI shows the experiment in the web UI, which makes the runs itself.
-func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.Design) error {
-	query, err := webUIQuery(d)
-	if err != nil {
-		return err
-	}
-
+func (o *simulateOptions) openWebUI(ctx context.Context, c *cli) error {
 	c.warnUnused("runs metrics metric chart baseline every-run trace-hash "+figureFlagNames, "with --ui")
 
 	// The page shows the notes on the run, so the terminal needs only those about the command line.
-	c.printNotes(d.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
-	return o.webUI.open(ctx, c, web.Options{}, query)
+	c.printNotes(o.experiment.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
+	return o.webUI.open(ctx, c, web.Options{}, o.query)
 }
 
 // runSweep makes all runs of the experiment, prints the results, and writes the plot. After an interrupt, or a failure

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/url"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
@@ -27,7 +28,10 @@ type simulateOptions struct {
 	merge bool             // the arguments are the files that --shard has written
 
 	figureOptions
-	figure report.Figure // the figure for --plot, as chooseFigure has chosen it
+	// plan sets these fields.
+	experiment *experiment.Design
+	figure     report.Figure // the figure for --plot
+	query      url.Values    // with --ui, the query of the web UI's URL
 }
 
 // checkFigure refuses a --plot that cannot be drawn.

@@ -54,38 +54,51 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
   gossip start-network circular -N second --ports-origin 0
   gossip start-network file edges.txt --protocol rumor --param fanout=2`,
 		Args: cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			started := time.Now()
-			opts.Network = c.network
-			opts.Progress = c.readyProgress()
-			if opts.ReadyTimeout < 0 {
-				return problem.Usagef("--timeout cannot be negative: %v", opts.ReadyTimeout).
-					WithHint("omit it to use a timeout that grows with the size of the network")
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			return opts.parse(cmd.Context(), c, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if opts.resumesSaved {
+				return runResume(cmd.Context(), c, &opts)
 			}
-
-			if opts.resume {
-				return resumeOrStart(cmd.Context(), c, &opts, args, started)
-			}
-			return runStartNetwork(cmd.Context(), c, &opts, args, started)
+			return runStartNetwork(cmd.Context(), c, &opts)
 		},
 		ValidArgsFunction: completeTopology,
 	}
 	opts.addFlags(cmd, c)
-
-	c.checks[cmd] = func(ctx context.Context, args []string) error {
-		if _, err := opts.plot.graphFile(c.network); err != nil {
-			return err
-		}
-		return opts.network.read(ctx, args, noOtherHosts)
-	}
 	return cmd
 }
 
-func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
-	plotFile, err := opts.parse(ctx, c, args)
+// parse reads the arguments, and checks the flags. If --resume finds nothing saved, the command starts the network that
+// its command line describes.
+func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) error {
+	o.started = time.Now()
+	o.Network = c.network
+	o.Progress = c.readyProgress()
+	if o.ReadyTimeout < 0 {
+		return problem.Usagef("--timeout cannot be negative: %v", o.ReadyTimeout).
+			WithHint("omit it to use a timeout that grows with the size of the network")
+	}
+	if !o.resume {
+		return o.parseNew(ctx, c, args)
+	}
+
+	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
 	}
+	o.resumesSaved = stateDir.MayHaveSaved(ctx, c.network) || !o.describesNetwork(args)
+	if o.resumesSaved {
+		return o.parseResume(ctx, c, args)
+	}
+
+	if !o.network.IsGiven("durable") {
+		o.Durable = true // so that the same command line can resume it
+	}
+	return o.parseNew(ctx, c, args)
+}
+
+func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions) error {
 	if opts.Durable {
 		opts.StartSettings = opts.startSettings()
 	}
@@ -109,42 +122,18 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, arg
 	}
 	opts.network.printNotes(c)
 	result := startNetworkResult{
-		ReadyMS: time.Since(started).Milliseconds(),
+		ReadyMS: time.Since(opts.started).Milliseconds(),
 		FileIDs: opts.Graph.FileIDs(),
 		Preset:  opts.network.Preset.Name,
 	}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	return finishStart(ctx, c, opts, network, plotFile)
-}
-
-// resumeOrStart carries out --resume. If nothing is saved, it starts the network that the command line describes.
-func resumeOrStart(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
-	stateDir, err := c.findStateDir()
-	if err != nil {
-		return err
-	}
-	if stateDir.MayHaveSaved(ctx, c.network) || !opts.describesNetwork(args) {
-		return runResume(ctx, c, opts, args, started)
-	}
-
-	if !opts.network.IsGiven("durable") {
-		opts.Durable = true // so that the same command line can resume it
-	}
-	return runStartNetwork(ctx, c, opts, args, started)
+	return finishStart(ctx, c, opts, network)
 }
 
 // runResume restarts a durable network.
-func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []string, started time.Time) error {
-	given, err := opts.parseResume(ctx, c, args)
-	if err != nil {
-		return err
-	}
-	plotFile, err := opts.resumePlotFile(c)
-	if err != nil {
-		return err
-	}
+func runResume(ctx context.Context, c *cli, opts *startNetworkOptions) error {
 	stateDir, err := c.findStateDir()
 	if err != nil {
 		return err
@@ -161,10 +150,10 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 				c.noteUnused("an earlier network %q was set aside with its data; to resume that one, use -N %s",
 					c.network, name)
 			}
-			if err := opts.checkUnchanged(c, given, *saved); err != nil {
+			if err := opts.checkUnchanged(c, *saved); err != nil {
 				return err
 			}
-			return opts.adjustStorage(c, given, saved)
+			return opts.adjustStorage(c, saved)
 		},
 	})
 	c.eraseProgress()
@@ -184,29 +173,28 @@ func runResume(ctx context.Context, c *cli, opts *startNetworkOptions, args []st
 		c.noteDamage(d.Node, d.What)
 	}
 
-	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
+	result := startNetworkResult{ReadyMS: time.Since(opts.started).Milliseconds(), Damaged: damaged}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	return finishStart(ctx, c, opts, network, plotFile)
+	return finishStart(ctx, c, opts, network)
 }
 
 // finishStart carries out --plot and --foreground.
-func finishStart(ctx context.Context, c *cli, opts *startNetworkOptions, network *cluster.Network,
-	plotFile graphFile) error {
+func finishStart(ctx context.Context, c *cli, opts *startNetworkOptions, network *cluster.Network) error {
 	var plotErr error
-	if opts.Graph == nil && plotFile.path != "" { // a resume generates no graph
+	if opts.Graph == nil && opts.plotFile.path != "" { // a resume generates no graph
 		opts.Graph, _, plotErr = network.Graph(ctx)
 	}
 	if plotErr == nil {
-		plotErr = plotFile.save(c, network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
+		plotErr = opts.plotFile.save(c, network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
 	}
 
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
 		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
-	} else if plotFile.path != "" {
-		c.noteWritten("the graph", plotFile.path)
+	} else if opts.plotFile.path != "" {
+		c.noteWritten("the graph", opts.plotFile.path)
 	}
 
 	if opts.foreground {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -31,6 +32,12 @@ type startNetworkOptions struct {
 	open       nodecmd.OpenFlag
 	resume     bool
 	foreground bool
+
+	// parse sets these fields.
+	started      time.Time    // when the command began
+	plotFile     graphFile    // the file of --plot
+	resumesSaved bool         // --resume is for a saved network, and does not start a new one
+	given        settingTexts // if resumesSaved, the settings that must match those of that network
 }
 
 func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
@@ -75,27 +82,27 @@ func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 }
 
-// parse reads the arguments, checks the flags, and fills in the StartOptions. It returns the file of --plot.
-func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (plotFile graphFile, err error) {
+// parseNew is parse for a new network. It fills in the StartOptions.
+func (o *startNetworkOptions) parseNew(ctx context.Context, c *cli, args []string) (err error) {
 	if err := o.parseHosts(c); err != nil {
-		return plotFile, err
+		return err
 	}
-	if plotFile, err = o.plot.graphFile(c.network); err != nil {
-		return plotFile, err
+	if o.plotFile, err = o.plot.graphFile(c.network); err != nil {
+		return err
 	}
 
 	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
-		return plotFile, err
+		return err
 	}
-	if err := o.network.checkOverwrite("--plot", plotFile.path); err != nil {
-		return plotFile, err
+	if err := o.network.checkOverwrite("--plot", o.plotFile.path); err != nil {
+		return err
 	}
 
 	o.passSettings()
 	if o.Topics, o.Rules.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
-		return plotFile, err
+		return err
 	}
-	return plotFile, o.passTags()
+	return o.passTags()
 }
 
 // parseHosts decides where the nodes run, and which callers they accept.

@@ -30,42 +30,39 @@ func (o *startNetworkOptions) isStorageSetting(name string) bool {
 	return f != nil && f.Section == settings.StorageSection
 }
 
-// parseResume returns the settings that the command line gives. Unlike parse, it does not require that they describe a
-// whole network, or that its input files still exist.
-func (o *startNetworkOptions) parseResume(ctx context.Context, c *cli, args []string) (given settingTexts, err error) {
+// parseResume is parse for a saved network. Unlike parseNew, it does not require that the settings describe a whole
+// network, or that its input files still exist.
+func (o *startNetworkOptions) parseResume(ctx context.Context, c *cli, args []string) (err error) {
 	if err := o.parseHosts(c); err != nil {
-		return nil, err
+		return err
 	}
 
 	o.network.Topology = args
 	if err := o.network.readSettings(ctx); err != nil {
-		return nil, err
+		return err
 	}
 	if err := o.network.CheckCommand(); err != nil {
-		return nil, err
+		return err
 	}
+
 	o.network.Topology = scenario.NormalizeTopology(o.network.Topology)
-
-	given = o.givenSettings()
+	o.given = o.givenSettings()
 	if len(o.network.Topology) > 0 {
-		given[topologySetting], err = standardTopology(o.network.Topology)
-	}
-	return given, err
-}
-
-// resumePlotFile returns the file of --plot.
-func (o *startNetworkOptions) resumePlotFile(c *cli) (graphFile, error) {
-	file, err := o.plot.graphFile(c.network)
-	if err != nil {
-		return file, err
+		if o.given[topologySetting], err = standardTopology(o.network.Topology); err != nil {
+			return err
+		}
 	}
 
+	if o.plotFile, err = o.plot.graphFile(c.network); err != nil {
+		return err
+	}
 	o.network.setup = new(scenario.Setup) // a resume reads no graph, so the arguments stand in for its path
-	return file, o.network.checkOverwrite("--plot", file.path, o.network.Topology...)
+	return o.network.checkOverwrite("--plot", o.plotFile.path, o.network.Topology...)
 }
 
 // checkUnchanged refuses the settings that the saved network had neither at its start nor at its end.
-func (o *startNetworkOptions) checkUnchanged(c *cli, given settingTexts, saved record.Network) error {
+func (o *startNetworkOptions) checkUnchanged(c *cli, saved record.Network) error {
+	given := o.given
 	original, current := originalSettings(saved), currentSettings(saved)
 
 	var changes, unchecked []string
@@ -138,7 +135,7 @@ func changedSettingsError(network string, changes ...string) error {
 
 // adjustStorage puts the given storage settings into the record. The store never shrinks, because the saved data might
 // not fit.
-func (o *startNetworkOptions) adjustStorage(c *cli, given settingTexts, saved *record.Network) error {
+func (o *startNetworkOptions) adjustStorage(c *cli, saved *record.Network) error {
 	wanted := settings.Network{Node: saved.NodeSettings()}
 	savedLimit := cmp.Or(wanted.Node.StoreLimit, gossip.DefaultStoreLimit)
 	for _, name := range o.network.Names() {
@@ -151,9 +148,9 @@ func (o *startNetworkOptions) adjustStorage(c *cli, given settingTexts, saved *r
 	const limitFlag = "store-limit"
 	if o.network.IsGiven(limitFlag) && wanted.Node.StoreLimit < savedLimit {
 		limit := text.FormatSize(savedLimit)
-		if !given.matches(saved.StartSettings, limitFlag) {
+		if !o.given.matches(saved.StartSettings, limitFlag) {
 			return problem.Usagef("--resume cannot shrink the store of network %q: it has --store-limit %s, and "+
-				"its data might not fit into %s", saved.Network, limit, given[limitFlag]).
+				"its data might not fit into %s", saved.Network, limit, o.given[limitFlag]).
 				WithHint("omit --store-limit, or give at least " + limit)
 		}
 		c.noteUnused("--store-limit stays at %s, to which an earlier --resume has raised it", limit)

@@ -15,20 +15,32 @@ import (
 	"gossip/internal/real/client"
 )
 
-// addNodeFlag declares --node, for openNodeOrFirst.
-func (c *cli) addNodeFlag(cmd *cobra.Command) *string {
-	node := cmd.Flags().String("node", "",
-		"`ID` or name of the node to contact (default: the first that responds)")
-	registerCompletions(cmd, map[string]completer{"node": c.completeNodes})
-	return node
+// nodeFlag is the flag --node.
+type nodeFlag struct {
+	arg string
+	id  int // set by parse; 0 without the flag, as openNodeOrFirst takes it
 }
 
-// openNodeOrFirst is like openNode, but for an empty argument it returns the first node that accepts a connection.
-// It only dials, and leaves the request to the caller. Trying the request itself at one node after another could apply
-// a write twice.
-func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Network, error) {
-	if arg != "" {
-		return c.openNode(arg)
+func (f *nodeFlag) addTo(c *cli, cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.arg, "node", "",
+		"`ID` or name of the node to contact (default: the first that responds)")
+	registerCompletions(cmd, map[string]completer{"node": c.completeNodes})
+}
+
+func (f *nodeFlag) parse(c *cli) (err error) {
+	if f.arg != "" {
+		f.id, err = c.parseNode(f.arg)
+	}
+	return err
+}
+
+// openNodeOrFirst opens the network, and returns the node to contact: id, or if that is 0, the first node that accepts
+// a connection. It only dials, and leaves the request to the caller. Trying the request itself at one node after
+// another could apply a write twice.
+func (c *cli) openNodeOrFirst(ctx context.Context, id int) (int, *cluster.Network, error) {
+	if id != 0 {
+		network, err := c.open(id)
+		return id, network, err
 	}
 	network, err := c.open()
 	if err != nil {
@@ -51,13 +63,13 @@ const incompleteHelp = `A restarted node that cannot reach its peers may lack ke
 its JSON has "incomplete":true. Without --node, it avoids such a node if it can.`
 
 // openNodeForState is like openNodeOrFirst, but prefers a node that has fetched the shared state.
-func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
+func (c *cli) openNodeForState(ctx context.Context, id int) (int, *cluster.Network, error) {
 	const searchTime = 10 * time.Second // a node that cannot reach its peers can take half of this time to reply
-	first, network, err := c.openNodeOrFirst(ctx, arg)
+	first, network, err := c.openNodeOrFirst(ctx, id)
 	if err != nil {
 		return first, network, err
 	}
-	if arg != "" { // the user has chosen the node
+	if id != 0 { // the user has chosen the node
 		return first, network, nil
 	}
 

@@ -47,12 +47,14 @@ machine has been restarted, renamed or removed, --forget records its network as 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy),
 		Example: "  gossip stop-network\n  gossip stop-network -N demo\n  gossip stop-network --all",
 		Args:    wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if all && cmd.Flags().Changed("network") {
 				return problem.Usagef("--all and --network cannot be used together").
 					WithHint("use --all to stop every network, or -N NAME to stop one")
 			}
-
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			c.process.OnClosedPipe(nodecmd.PipeWaits) // finish stopping even if nobody reads the output
 			if all {
 				return c.stopAll(cmd.Context())

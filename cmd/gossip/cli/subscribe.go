@@ -58,6 +58,9 @@ func subscriptionCommand(c *cli, subscribes bool, name, short, long string) *cob
 		Args: func(cmd *cobra.Command, args []string) error {
 			return wants("nodes", "a topic")(cmd, args[:min(len(args), 2)]) // any number of further topics may follow
 		},
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			return checkTopics(args[1:])
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runSubscription(cmd.Context(), c, subscribes, args[0], args[1:], seed)
 		},
@@ -74,14 +77,17 @@ func subscriptionCommand(c *cli, subscribes bool, name, short, long string) *cob
 	return cmd
 }
 
-func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string, topics []string,
-	seed flags.Seed) error {
+func checkTopics(topics []string) error {
 	for _, topic := range topics {
 		if err := gossip.CheckTopic(topic); err != nil {
 			return problem.Usagef("%v", err).WithHint("give each topic as an argument of its own, after the nodes")
 		}
 	}
+	return nil
+}
 
+func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string, topics []string,
+	seed flags.Seed) error {
 	network, target, isDrawn, err := c.openAndChoose(ctx, nodes, seed.Value)
 	if err != nil {
 		return err

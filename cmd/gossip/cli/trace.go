@@ -17,6 +17,7 @@ import (
 )
 
 func newTraceCommand(c *cli) *cobra.Command {
+	var message string // empty for the newest message
 	var duplicates bool
 	cmd := &cobra.Command{
 		Use:   "trace [MESSAGE] [-o tree | json | dot]",
@@ -55,17 +56,15 @@ at the origin.
   gossip trace "Hello World_1795401784123456001" -o json | jq .coverage
   gossip trace "Hello World" -o dot | dot -Tsvg > trace.svg`,
 		Args: wants("[a message ID or text]"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			switch {
-			case len(args) == 0:
-				return runTrace(cmd.Context(), c, "", duplicates)
-			case args[0] == "":
-				return problem.Usagef("the message ID or text cannot be empty").
-					WithHint("this traces the newest message:\ngossip trace")
-			case !utf8.ValidString(args[0]):
-				return problem.Usagef("the message ID or text is not valid UTF-8")
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return nil
 			}
-			return runTrace(cmd.Context(), c, args[0], duplicates)
+			message = args[0]
+			return checkTracedMessage(message)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runTrace(cmd.Context(), c, message, duplicates)
 		},
 	}
 
@@ -75,6 +74,17 @@ at the origin.
 	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})
 	return cmd
+}
+
+func checkTracedMessage(message string) error {
+	switch {
+	case message == "":
+		return problem.Usagef("the message ID or text cannot be empty").
+			WithHint("this traces the newest message:\ngossip trace")
+	case !utf8.ValidString(message):
+		return problem.Usagef("the message ID or text is not valid UTF-8")
+	}
+	return nil
 }
 
 // runTrace prints how a message spread. message is its ID or its text, or "" for the newest message.

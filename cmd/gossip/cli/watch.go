@@ -71,11 +71,14 @@ With -o json, each event is an object. Its fields include:
   gossip watch --state
   gossip watch --messages --for 10s -o json`,
 		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if cmd.Flags().Changed("for") && opts.duration <= 0 {
 				return problem.Usagef("--for must be positive, not %v", opts.duration).
 					WithHint("omit --for to watch until Ctrl-C")
 			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runWatch(cmd.Context(), c, opts)
 		},
 	}

@@ -4,6 +4,7 @@
 //	o := nodecmd.NewOptions()
 //	o.AddFlags(flags)
 //	err := flags.Parse(args)
+//	err = o.Check()
 //	err = o.Run(ctx, os.Stderr) // until ctx ends or a client says /STOP
 //
 // Every node pays for what this package imports, in memory and in start-up time.

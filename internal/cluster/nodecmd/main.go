@@ -77,5 +77,8 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 	if err := record.ValidName(o.Network); err != nil {
 		return err
 	}
+	if err := o.Check(); err != nil {
+		return err
+	}
 	return o.Run(ctx, stderr)
 }

@@ -31,6 +31,8 @@ type Options struct {
 	inherit  bool // the node was spawned, and inherits its resources; see package handover
 	keyFile  string
 	tls      bool
+
+	notes []string // the notes on the settings; Check sets them
 }
 
 // NewOptions returns the defaults. The caller sets Network.

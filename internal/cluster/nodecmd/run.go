@@ -41,16 +41,20 @@ func setGCPercent(hasLargeState bool) {
 	}
 }
 
-// Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr.
-func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
-	notes, err := o.applySettings()
-	if err != nil {
+// Check completes the options from the parsed flags, and checks them. It has no effects.
+func (o *Options) Check() (err error) {
+	if o.notes, err = o.applySettings(); err != nil {
 		return err
 	}
 	if info := o.Protocol.Info(); o.Value != nil && !info.Aggregates() {
 		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
 			WithHint("omit --value, or add --protocol pushsum")
 	}
+	return nil
+}
+
+// Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr. Call Check first.
+func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	o.Version = version.Number
 
 	if err := o.readOpen(); err != nil {
@@ -79,13 +83,13 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if o.inherit {
 		return o.runSpawned(ctx)
 	}
-	return o.runByHand(ctx, stderr, notes, keyNote)
+	return o.runByHand(ctx, stderr, keyNote)
 }
 
 // runByHand runs a node that the user has started directly. It prints the notes about the settings, and also keyNote
 // if there is one.
-func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []string, keyNote string) (err error) {
-	for _, n := range note.Of(note.General, notes...) {
+func (o *Options) runByHand(ctx context.Context, stderr io.Writer, keyNote string) (err error) {
+	for _, n := range note.Of(note.General, o.notes...) {
 		fmt.Fprintln(stderr, n.Line())
 	}
 

@@ -134,15 +134,23 @@ type Recommendation struct {
 	CheckArgs    []string `json:"check_args"`    // the words of CheckCommand after "gossip"
 }
 
-// Run predicts the settings that each protocol needs, checks them by simulation, and recommends a protocol. It fails
-// with a *problem.Error if the question is inconsistent, or with the error of the context.
-func Run(ctx context.Context, q Question, o Options) (Advice, error) {
+// Validate returns a *problem.Error if the question is inconsistent, or does not fit the options.
+func Validate(q Question, o Options) error {
 	if err := q.validate(); err != nil {
-		return Advice{}, err
+		return err
 	}
 	if o.Theory && q.Prefer == PreferTime {
-		return Advice{}, problem.Usagef("--prefer time cannot be used with --theory").
+		return problem.Usagef("--prefer time cannot be used with --theory").
 			WithHint("only simulations measure delivery times; omit one of the two flags")
+	}
+	return nil
+}
+
+// Run predicts the settings that each protocol needs, checks them by simulation, and recommends a protocol. It fails
+// with the error of Validate, or with that of the context.
+func Run(ctx context.Context, q Question, o Options) (Advice, error) {
+	if err := Validate(q, o); err != nil {
+		return Advice{}, err
 	}
 
 	a := Advice{

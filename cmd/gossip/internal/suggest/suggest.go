@@ -37,7 +37,8 @@ func (s Suggestion) AddTo(hint string) string {
 	}
 
 	commands := strings.Join(s.Commands, "\n")
-	isRejected := func(name string) bool { return !strings.Contains(commands, name) }
+	hasTriedAll := len(s.Commands) < maxCommands
+	isRejected := func(name string) bool { return hasTriedAll && !strings.Contains(commands, name) }
 	hasOwnCommand := strings.Contains(hint, "gossip ") || strings.Contains(hint, "try '")
 	advisesOtherwise := hasOwnCommand || slices.ContainsFunc(advisedNames(hint), isRejected)
 	explanation := hint

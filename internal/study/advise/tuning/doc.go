@@ -2,7 +2,8 @@
 // pause that nodes must survive. It changes only settings that the real system has; see system.go.
 //
 //	q := tuning.Question{Nodes: 300, Preset: lan, Loss: 0.02, Goals: tuning.Goals{Detect: 10 * time.Second}}
-//	advice, err := tuning.Run(ctx, q, tuning.Options{Seed: 1})
+//	task, err := tuning.NewTask(q, false)
+//	advice, err := task.Run(ctx, tuning.Options{Seed: 1})
 //	fmt.Println(advice.Recommended.Settings.Suspicion, advice.Recommended.Check.Crash.MeanMS)
 //
 // The formulas in model.go predict what each combination of settings achieves. search.go ranks the combinations that

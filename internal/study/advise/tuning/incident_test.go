@@ -22,7 +22,7 @@ import (
 // advised returns the advice for a question, and its text with single spaces. The text must fit one screen.
 func advised(t *testing.T, q Question) (Advice, string) {
 	t.Helper()
-	a, err := Run(t.Context(), q, Options{Seed: 1, IsBrief: true})
+	a, err := ask(t.Context(), q, Options{Seed: 1, IsBrief: true})
 	require.NoError(t, err)
 
 	var out strings.Builder
@@ -35,7 +35,7 @@ func advised(t *testing.T, q Question) (Advice, string) {
 
 func TestAnIncidentThatDoesNotFitIsRefused(t *testing.T) {
 	q := Question{Nodes: 1000, Faults: []string{"pause 1 for 1s"}}
-	_, err := Run(t.Context(), q, Options{Memory: 1 << 20})
+	_, err := ask(t.Context(), q, Options{Memory: 1 << 20})
 	assert.ErrorContains(t, err, "but only 1.0 MiB is available")
 }
 
@@ -216,7 +216,7 @@ func TestSettingsWithoutFormulasGetNoPredictions(t *testing.T) {
 	assert.Contains(t, out, "--param swim_health=false")
 
 	q.Faults = nil
-	_, err := Run(t.Context(), q, Options{Theory: true})
+	_, err := ask(t.Context(), q, Options{Theory: true})
 	assert.EqualError(t, err, "--theory has no formulas for swim_health")
 }
 
@@ -239,7 +239,7 @@ func TestAProtocolThatEndsItsRunsIsLeftOut(t *testing.T) {
 
 func TestAPauseInASmallPoolGetsABearableDetectionTime(t *testing.T) {
 	t.Parallel()
-	a, err := Run(t.Context(), Question{Nodes: 8, Goals: Goals{Pause: 20 * time.Second}}, Options{Theory: true})
+	a, err := ask(t.Context(), Question{Nodes: 8, Goals: Goals{Pause: 20 * time.Second}}, Options{Theory: true})
 	require.NoError(t, err)
 	assert.Equal(t, 5*time.Second, a.Recommended.Settings.Interval) // the interval alone would have to be 25s
 	assert.Equal(t, 5, a.Recommended.Settings.Retransmit)

@@ -20,7 +20,7 @@ func fasterDetection(t *testing.T, name, params string) Advice {
 	q := Question{Nodes: 50, Preset: preset(t, name), Params: paramsOf(params)}
 	q.Goals.Detect = 4 * time.Second
 
-	a, err := Run(t.Context(), q, Options{Theory: true})
+	a, err := ask(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	require.NotEmpty(t, a.Changes)
 	return a

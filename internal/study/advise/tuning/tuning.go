@@ -6,6 +6,7 @@ import (
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/study/scenario"
 )
 
 // Options are the options of Run.
@@ -63,25 +64,40 @@ type Advice struct {
 // maxAttempts is the number of candidates whose checks may fail before the search gives up.
 const maxAttempts = 4
 
-// Run reports what the starting point achieves, and searches for the least change that meets the goals. It fails
-// with a *problem.Error if the question is invalid, or with the error of the context. See also Advice.Err.
-func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
-	if q, err = q.complete(); err != nil {
-		return a, err
+// A Task is a valid question whose input files have been read.
+type Task struct {
+	question Question
+	network  *network
+	whole    *scenario.Sweep // the scenario of the whole network
+}
+
+// NewTask checks a question, and simulates nothing. It fails with a *problem.Error. theory is the value that
+// Options.Theory will have.
+func NewTask(q Question, theory bool) (*Task, error) {
+	q, err := q.complete()
+	if err != nil {
+		return nil, err
 	}
 	n, err := newNetwork(q)
 	if err != nil {
-		return a, err
+		return nil, err
 	}
 
 	whole, err := n.wholeScenario()
 	if err != nil {
-		return a, err
+		return nil, err
 	}
-	if o.Theory && n.unmodeled != nil {
-		return a, problem.Usagef("--theory has no formulas for %s", text.And(n.unmodeled)).
+	if theory && n.unmodeled != nil {
+		return nil, problem.Usagef("--theory has no formulas for %s", text.And(n.unmodeled)).
 			WithHint("omit --theory to simulate the network")
 	}
+	return &Task{question: q, network: n, whole: whole}, nil
+}
+
+// Run reports what the starting point achieves, and searches for the least change that meets the goals. It fails
+// with a *problem.Error if the network cannot be simulated, or with the error of the context. See also Advice.Err.
+func (t *Task) Run(ctx context.Context, o Options) (a Advice, err error) {
+	q, n, whole := t.question, t.network, t.whole
 
 	a = n.newAdvice(o)
 	a.modelNotes = whole.Notes.Only(note.Model)
@@ -255,18 +271,3 @@ func (a Advice) hasGoals() bool { return a.Goals != Targets{} }
 func (a Advice) isOnlyIncident() bool { return len(a.Faults) > 0 && !a.hasGoals() }
 
 func (a Advice) missesGoals() bool { return a.Recommended == nil && a.hasGoals() }
-
-// Check returns the error with which Run would refuse the network of a question. It simulates nothing.
-func (q Question) Check() error {
-	q, err := q.complete()
-	if err != nil {
-		return err
-	}
-	n, err := newNetwork(q)
-	if err != nil {
-		return err
-	}
-
-	_, err = n.wholeScenario()
-	return err
-}

@@ -97,7 +97,7 @@ func TestRecommendations(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c.q.Nodes = 300
-			a, err := Run(t.Context(), c.q, Options{Theory: true})
+			a, err := ask(t.Context(), c.q, Options{Theory: true})
 			require.NoError(t, err)
 			require.NoError(t, a.Err())
 			var got []string
@@ -113,14 +113,14 @@ func TestRecommendations(t *testing.T) {
 func TestImpossibleGoals(t *testing.T) {
 	t.Parallel()
 	q := Question{Nodes: 100, Goals: Goals{Detect: 10 * time.Second, Pause: 20 * time.Second}}
-	a, err := Run(t.Context(), q, Options{Theory: true})
+	a, err := ask(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	assert.Nil(t, a.Recommended)
 	assert.Equal(t, Verdicts{Detect: Missed, Pause: Predicted}, a.Closest.Verdicts)
 	assert.Regexp(t, `a detection time of 2\d\.?\d?s and a pause of 2\d`, problem.HintOf(a.Err()))
 
 	q.Network = paramsOf("latency=1m")
-	a, err = Run(t.Context(), q, Options{Theory: true})
+	a, err = ask(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	assert.EqualError(t, a.Err(), "no probe interval up to 1m30s fits a round trip of 120s")
 	assert.NoError(t, a.WriteText(text.Page{Writer: new(strings.Builder)}))
@@ -131,7 +131,7 @@ func TestConsulConfig(t *testing.T) {
 	t.Parallel()
 	q := Question{Nodes: 100, Preset: preset(t, "consul-wan"), Params: paramsOf("gossip_interval=1s indirect=5"),
 		Goals: Goals{Detect: 55 * time.Second}}
-	a, err := Run(t.Context(), q, Options{Theory: true})
+	a, err := ask(t.Context(), q, Options{Theory: true})
 	require.NoError(t, err)
 	assert.Equal(t, "gossip_wan {\n  suspicion_mult = 4\n  gossip_interval = \"1s\"\n}\n", a.ConsulConfig)
 	assert.Equal(t, []string{
@@ -212,7 +212,7 @@ func TestInterrupt(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err := Run(ctx, Question{Nodes: 20}, Options{})
+	_, err := ask(ctx, Question{Nodes: 20}, Options{})
 	assert.ErrorIs(t, err, context.Canceled)
 }
 
@@ -235,7 +235,7 @@ func TestLongFormulasMatchSimulations(t *testing.T) {
 }
 
 func TestMoreRetransmissionsHaveAWarning(t *testing.T) {
-	a, err := Run(t.Context(), Question{Nodes: 100, Preset: preset(t, "consul-lan")}, Options{Theory: true})
+	a, err := ask(t.Context(), Question{Nodes: 100, Preset: preset(t, "consul-lan")}, Options{Theory: true})
 	require.NoError(t, err)
 	assert.NotContains(t, strings.Join(a.warnings(), " "), "as many copies")
 
@@ -243,4 +243,13 @@ func TestMoreRetransmissionsHaveAWarning(t *testing.T) {
 	recommended.Settings.Retransmit = 12
 	a.Recommended = &recommended
 	assert.Contains(t, strings.Join(a.warnings(), " "), "cost 3 times as many copies")
+}
+
+// ask returns the advice for a question.
+func ask(ctx context.Context, q Question, o Options) (Advice, error) {
+	task, err := NewTask(q, o.Theory)
+	if err != nil {
+		return Advice{}, err
+	}
+	return task.Run(ctx, o)
 }

@@ -71,7 +71,7 @@ func TestOnlyLokisDefaultForRejoiningGetsTheNoteOnHelm(t *testing.T) {
 	t.Parallel()
 	notes := func(name, params string) string {
 		q := Question{Nodes: 7, Preset: preset(t, name), Params: paramsOf(params)}
-		a, err := Run(t.Context(), q, Options{Theory: true})
+		a, err := ask(t.Context(), q, Options{Theory: true})
 		require.NoError(t, err)
 		return strings.Join(a.Notes.Strings(), "\n")
 	}
