@@ -141,7 +141,11 @@ func TestAddNodeThatFails(t *testing.T) {
 
 func TestANewNodeAvoidsABusyPortBehindAFreeBlock(t *testing.T) {
 	t.Parallel()
-	network := newLab(t).start(t, 3)
+	lab := newLab(t)
+	o := lab.options(t, 3)
+	o.PortsOrigin = 0
+	network, err := lab.Start(within(t, patience), o)
+	require.NoError(t, err)
 	next := net.JoinHostPort("127.0.0.1", strconv.Itoa(network.Record().PortsOrigin+4))
 	if taken, err := net.Listen("tcp", next); err == nil { // else another program has it
 		defer taken.Close()

@@ -91,12 +91,12 @@ func newLab(t *testing.T) lab {
 	return l
 }
 
-// options returns options for a network on free ports.
+// options returns options for a network on reserved ports.
 func (l lab) options(t *testing.T, n int) StartOptions {
 	t.Helper()
 	return StartOptions{
 		Seed:    new(uint64(1)),
-		Network: l.name, Graph: mustRing(t, n), ReadyTimeout: patience,
+		Network: l.name, Graph: mustRing(t, n), ReadyTimeout: patience, PortsOrigin: testenv.ReservePorts(t),
 		Spec: topology.Spec{Kind: topology.Circular, N: n, Seed: 7},
 	}
 }

@@ -113,6 +113,7 @@ func TestStartIsAllOrNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			lab := newLab(t)
 			o := lab.options(t, 4)
+			o.PortsOrigin = 0 // the ports of one attempt may still be in use at the next
 			o.NodeArgs = []string{"--fault", test.fault}
 			o.ReadyTimeout = test.timeout
 			ready := 0
@@ -196,17 +197,9 @@ func TestStartOnTakenPort(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
 	o := lab.options(t, 3)
-	var err error
-	eventually(t, "the port of node 2 is taken, and not one before it that somebody else has drawn",
-		func() bool {
-			taken, e := net.Listen("tcp", defaultHost+":0")
-			require.NoError(t, e)
-			defer taken.Close()
-			o.PortsOrigin = taken.Addr().(*net.TCPAddr).Port - 2
-			_, err = lab.Start(within(t, patience), o)
-			require.ErrorIs(t, err, problem.Busy)
-			return !strings.Contains(err.Error(), "node 1")
-		})
+	defer testenv.Listen(t, net.JoinHostPort(defaultHost, strconv.Itoa(o.PortsOrigin+2))).Close()
+	_, err := lab.Start(within(t, patience), o)
+	require.ErrorIs(t, err, problem.Busy)
 	assert.ErrorContains(t, err, strconv.Itoa(o.PortsOrigin+2))
 	assert.ErrorContains(t, err, "node 2")
 	cause, _ := errors.AsType[*problem.Error](err)

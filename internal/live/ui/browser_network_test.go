@@ -2,11 +2,14 @@ package ui
 
 import (
 	"context"
+	"strconv"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/test/testenv"
 )
 
 // testLiveNetwork follows real processes.
@@ -17,11 +20,12 @@ func testLiveNetwork(t *testing.T, ctx context.Context) {
 	t.Run("keys", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
 }
 
-// startNodes starts a network on free ports, which ends with the test.
+// startNodes starts a network on reserved ports, which ends with the test.
 func startNodes(p tab, args ...string) {
 	p.Helper()
 	stopAtEnd(p, p.options)
-	gossipCommand(p, p.options, append([]string{"start-network", "--ports-origin", "0"}, args...)...)
+	origin := strconv.Itoa(testenv.ReservePorts(p))
+	gossipCommand(p, p.options, append([]string{"start-network", "--ports-origin", origin}, args...)...)
 }
 
 // expectText waits until the first element that matches a selector has a text.

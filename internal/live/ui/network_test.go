@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -105,7 +106,8 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	await := listen(t, o)
 	await("ended", whatever) // none runs yet
 
-	gossipCommand(t, o, "start-network", "random", "3", "-n", "16", "--seed", "7", "--ports-origin", "0")
+	origin := strconv.Itoa(testenv.ReservePorts(t))
+	gossipCommand(t, o, "start-network", "random", "3", "-n", "16", "--seed", "7", "--ports-origin", origin)
 	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
 	state := await("state", whatever)
 	assert.Len(t, state.IDs, 16)

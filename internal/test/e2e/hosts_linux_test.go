@@ -75,9 +75,10 @@ func (l *lab) startSlice(addr string) labSlice {
 
 // useSlices starts three slices, and makes new networks run on them.
 func (l *lab) useSlices() (all []labSlice) {
+	port := testenv.ReservePorts(l) + 1 // a slice that was killed needs it again
 	var addrs []string
 	for i := 1; i <= 3; i++ {
-		all = append(all, l.startSlice(fmt.Sprintf("127.0.0.%d:0", i)))
+		all = append(all, l.startSlice(fmt.Sprintf("127.0.0.%d:%d", i, port)))
 		addrs = append(addrs, all[i-1].addr)
 	}
 	l.placement = []string{"--slices", strings.Join(addrs, ",")}

@@ -182,7 +182,7 @@ func (l *lab) diskIsFull() {
 		makeRoom()
 		l.do("send-message 1 later")
 		l.kill(1)
-		assert.NotContains(l, l.start("--resume"), "damaged")
+		assert.NotContains(l, l.do("start-network --resume --seed 1"), "damaged")
 		assert.Equal(l, 2, l.status(1).Messages)
 	})
 }

@@ -75,12 +75,12 @@ func (l *lab) do(line string) string {
 	return string(out)
 }
 
-// start starts a network on free ports. Its seed is 1, unless the arguments have one.
+// start starts a network on reserved ports. Its seed is 1, unless the arguments have one.
 func (l *lab) start(args string) string {
 	if !strings.Contains(args, "--seed") {
 		args += " --seed 1"
 	}
-	return l.do("start-network --ports-origin 0 " + args)
+	return l.do(fmt.Sprintf("start-network --ports-origin %d %s", testenv.ReservePorts(l), args))
 }
 
 func (l *lab) network() *cluster.Network {

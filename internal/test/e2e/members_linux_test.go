@@ -85,7 +85,7 @@ func (l *lab) partitionHeals(args string) {
 
 	l.do("remove-node 6")
 	l.do("stop-network")
-	l.start("--resume")
+	l.do("start-network --resume --seed 1")
 	l.do("send-message 1 resumed")
 	l.awaitNodes(3, 1)
 }

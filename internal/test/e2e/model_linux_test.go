@@ -79,8 +79,8 @@ func startModel(l *lab, seed int) *model {
 	m := &model{lab: l, random: rand.New(rand.NewPCG(uint64(seed), 1)), nodes: map[int]*modelNode{},
 		topicsForAll: set[string]{}, messages: map[string]string{}}
 
-	line := fmt.Sprintf("start-network %s -n %d --seed %d --ports-origin 0", mainTopologies[seed%4],
-		5+m.random.IntN(3), seed)
+	line := fmt.Sprintf("start-network %s -n %d --seed %d --ports-origin %d", mainTopologies[seed%4],
+		5+m.random.IntN(3), seed, testenv.ReservePorts(l))
 	variant := seed/4 + 3*(seed%4) // each topology gets all eight variants within 32 seeds
 	if variant&1 != 0 {
 		m.isDurable = true

@@ -22,7 +22,7 @@ import (
 	"gossip/topology"
 )
 
-// startReal starts a network of real processes and stops it when the test ends. nodeArgs are for each node.
+// startReal starts real processes on reserved ports, and stops them when the test ends. nodeArgs are for each node.
 func startReal(t *testing.T, spec topology.Spec, nodeArgs ...string) *cluster.Network {
 	t.Helper()
 	return startRealWith(t, spec, cluster.StartOptions{NodeArgs: nodeArgs})
@@ -37,6 +37,7 @@ func startRealWith(t *testing.T, spec topology.Spec, o cluster.StartOptions) *cl
 	home := cluster.StateDir{Path: filepath.Join(t.TempDir(), "state"), Executable: testenv.Program(t)}
 	o.Network, o.Graph, o.Spec, o.ReadyTimeout = "test", g, spec, 2*time.Minute
 	o.Seed = new(spec.Seed)
+	o.PortsOrigin = testenv.ReservePorts(t)
 	o.Open = !testenv.IsLinux // see TestMain
 	network, err := home.Start(testenv.Patience(t), o)
 	require.NoError(t, err)

@@ -184,7 +184,7 @@ func (l *lab) savedFileCannotBeWritten() {
 func TestAResumeKeepsItsPortsWhileTheyAreFree(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)
-	l.start("line -n 2 --durable --host 127.0.0.77") // no other test takes a port at this address
+	l.start("line -n 2 --durable")
 	first := l.node(2).Addr
 
 	l.do("stop-network")

@@ -40,7 +40,8 @@ func TestTheSeedDeterminesTheLossesButNotTheToken(t *testing.T) {
 	t.Parallel()
 	start := func(flags string) *lab {
 		l := newLab(t)
-		l.do("start-network line -n 2 --ports-origin 0 --protocol dedup --loss 50% " + flags)
+		l.do(fmt.Sprintf("start-network line -n 2 --ports-origin %d --protocol dedup --loss 50%% %s",
+			testenv.ReservePorts(l), flags))
 		return l
 	}
 

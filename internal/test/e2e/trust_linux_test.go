@@ -311,7 +311,7 @@ func (l *lab) allAreKilled() {
 				info, err := os.Stat(path)
 				require.NoError(l, err)
 				require.NoError(l, os.Truncate(path, random.Int64N(info.Size())))
-				assert.Contains(l, l.start("--resume"),
+				assert.Contains(l, l.do("start-network --resume --seed 1"),
 					fmt.Sprintf("journal of Gossip-Node-%d was damaged", id))
 				book.settle(l.T, l.network())
 			}

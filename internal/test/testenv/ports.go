@@ -36,19 +36,25 @@ func TryBind(addr string) error {
 	if err != nil {
 		return err
 	}
+	return tryBind(syscall.SOCK_STREAM, parsed)
+}
 
+// tryBind is TryBind for a type of socket: SOCK_STREAM or SOCK_DGRAM.
+func tryBind(socketType int, addr netip.AddrPort) error {
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
-	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
+	socket, err := syscall.Socket(syscall.AF_INET, socketType, 0)
 	if err != nil {
 		return err
 	}
 	defer syscall.Close(socket)
 
-	if err := syscall.SetsockoptInt(socket, syscall.SOL_SOCKET, syscall.SO_REUSEADDR, 1); err != nil {
-		return err
+	if socketType == syscall.SOCK_STREAM { // with UDP, this option would let the socket share a port that is in use
+		if err := syscall.SetsockoptInt(socket, syscall.SOL_SOCKET, syscall.SO_REUSEADDR, 1); err != nil {
+			return err
+		}
 	}
-	target := &syscall.SockaddrInet4{Addr: parsed.Addr().As4(), Port: int(parsed.Port())}
+	target := &syscall.SockaddrInet4{Addr: addr.Addr().As4(), Port: int(addr.Port())}
 	if err := syscall.Bind(socket, target); err != nil {
 		return fmt.Errorf("bind %s: %w", addr, err)
 	}
