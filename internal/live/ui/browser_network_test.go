@@ -18,6 +18,7 @@ func testLiveNetwork(t *testing.T, ctx context.Context) {
 	t.Run("messages", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
 	t.Run("test errors", func(t *testing.T) { followRealLearning(newTab(t, ctx, realProgram(t))) })
 	t.Run("keys", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
+	t.Run("a chosen replay", func(t *testing.T) { keepChosenReplay(newTab(t, ctx, realProgram(t))) })
 }
 
 // startNodes starts a network on reserved ports, which ends with the test.
@@ -72,6 +73,32 @@ func followRealValues(p tab) {
 	p.expect("%s", element(entry("color = red, delivered late")))
 	gossipCommand(p, o, "heal") // the new process of node 2 fetches the value
 	expectText(p, "#holders", "red 6 of 6 nodes Nodes 1–6")
+}
+
+// keepChosenReplay lets a value reach a node late, while the user watches how it reached the others.
+func keepChosenReplay(p tab) {
+	const written = "color = red, written at node 1"
+	o := p.options
+	startNodes(p, "line", "-n", "3")
+	gossipCommand(p, o, "set", "color", "green")
+	p.open("show=network")
+	expectPresent(p, "green green green")
+	gossipCommand(p, o, "fault", "partition 3")
+	gossipCommand(p, o, "set", "color", "red", "--node", "1")
+	expectText(p, "#holders", "red 2 of 3 nodes Nodes 1–2"+"green 1 of 3 nodes Node 3")
+
+	value[bool](p, "gossip.player.loop = true") // the replay lasts as long as the test needs
+	p.click("#write-fold summary")
+	p.click(entry(written))
+	p.expect("gossip.player.playing")
+	gossipCommand(p, o, "heal")
+	p.expect("%s", element(entry("color = red, delivered late")))
+	assert.Equal(p, written, p.text("#tense-about"))
+	assert.True(p, value[bool](p, "gossip.player.playing"))
+
+	value[bool](p, "gossip.player.pause() ?? true")
+	gossipCommand(p, o, "set", "color", "blue", "--node", "2")
+	p.expect("gossip.sides[0].recording.messages.some(({ text }) => text === 'color = blue')")
 }
 
 // checkValueColors needs a recording of the values green and red.

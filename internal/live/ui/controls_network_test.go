@@ -257,7 +257,7 @@ func writeKeys(p tab) {
 	p.click("#write-fold summary")
 	p.pick("#write [name=node]", "2")
 	p.click("#write button")
-	p.expect("%s", element(entry("color = green, written at node 2")))
+	expectEverywhere(p, "green")
 	p.click(entry("color = green, written at node 2"))
 	p.expect("gossip.player.playing")
 	clickNode(p, 0, 4)
@@ -270,9 +270,16 @@ func writeKeys(p tab) {
 	p.fill("#write [name=value]", "milk")
 	p.click("#write button")
 	p.expect("%s", element(entry("drink = milk, written at node 6")))
-	expectText(p, "#holders b", "milk")
+	expectEverywhere(p, "milk")
 	p.pick("#shown-key", "color")
 	expectPresent(p, "green green green green green green")
+}
+
+// expectEverywhere waits until the page shows that all nodes of writeKeys hold a value. Until then, each node that gets
+// the value late adds an entry above the others in the list of the replays, and changes the picture.
+func expectEverywhere(p tab, value string) {
+	p.Helper()
+	expectText(p, "#holders", value+" 6 of 6 nodes Nodes 1–2, 4–7")
 }
 
 // startLoad runs a load of one message to its end, and interrupts a second one.

@@ -22,6 +22,8 @@ export class Stage {
   #state;
   /** @type {Data | undefined} the recording in the picture */
   #replayed;
+  /** @type {Data | undefined} the recording that the user has last asked for */
+  #chosen;
   #fingerprint = ''; // of the state
   #isStale = false; // the network has changed since the picture was made
   #isBusy = false; // under load
@@ -102,7 +104,8 @@ export class Stage {
   }
 
   /**
-   * add replays a new recording at once, in place of an older one.
+   * add replays a new recording at once, in place of an older one. It does not interrupt a replay that the user has
+   * asked for; the new message or value then only appears in its list.
    * @param {Data} data
    * @returns {Promise<void>}
    */
@@ -111,8 +114,13 @@ export class Stage {
     if (!recording.traces) {
       this.#listWrite(recording);
     }
-    await this.#replay(recording);
     const { player } = this.page;
+    const isChosenPlaying = player.playing && this.#replayed && this.#replayed === this.#chosen;
+    if (isChosenPlaying) {
+      return;
+    }
+
+    await this.#replay(recording);
     if (recording.end > 0) {
       this.page.autoplay();
     }
@@ -127,6 +135,7 @@ export class Stage {
    * @returns {Promise<void>}
    */
   async play(recording) {
+    this.#chosen = recording;
     await this.#replay(recording);
     find('stage').scrollIntoView({ block: 'nearest' });
     this.page.player.play();
