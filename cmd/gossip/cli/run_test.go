@@ -99,17 +99,22 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 
 // writeSeededLatencies writes a matrix with a latency for each direction between n nodes, and returns its path.
 //
-// The latencies are 270 ms plus a multiple of 200 ms. Two paths whose lengths differ by one or two hops thus differ by
-// at least 60 ms, so the scheduling of real processes does not decide which of them delivers first.
+// One latency in eight is 1000 ms, and the others are 240 ms. The seed is chosen for the graph and the origins of
+// TestLongRealLinksAgreeWithTheSimulator. There, 179 of the 990 first copies take a path that is not the shortest in
+// hops. The scheduling of real processes would have to delay a path by 240 ms to change ldh, or to move mean_hop
+// beyond its tolerance. With other seeds, paths with different hop counts can be so close that 40 ms change ldh.
 func writeSeededLatencies(t *testing.T, n int) string {
 	t.Helper()
-	random := rand.New(rand.NewPCG(7, 0))
+	random := rand.New(rand.NewPCG(1, 0))
 
 	var matrix strings.Builder
 	for from := range n {
 		row := make([]string, n)
 		for to := range row {
-			row[to] = strconv.Itoa(270 + 200*random.IntN(3))
+			row[to] = "240"
+			if random.IntN(8) == 7 {
+				row[to] = "1000"
+			}
 		}
 		row[from] = "0"
 		fmt.Fprintln(&matrix, strings.Join(row, ","))
