@@ -23,7 +23,9 @@ jobs:
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          # The action installs exactly this version, and forbids Go to download another. Of the modules that .ci/run
+          # checks, this one needs the newest.
+          go-version-file: scripts/libp2p/go.mod
       - uses: actions/setup-node@v5
         with:
           node-version: 22
@@ -40,4 +42,4 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      - run: make test
+      - run: go test ./...
