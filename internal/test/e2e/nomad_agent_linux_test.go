@@ -59,16 +59,10 @@ const agentConfig = `{
 		"fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean,consul,vault"}}}`
 
 func startNomadAgent(l *lab) *nomadAgent {
-	var ports [3]int
-	for i := range ports {
-		free, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(l, err)
-		ports[i] = free.Addr().(*net.TCPAddr).Port
-		require.NoError(l, free.Close())
-		testenv.BecomesFree(l, free.Addr().String())
-	}
+	origin := testenv.ReservePorts(l)
+	httpPort, rpcPort, serfPort := origin+1, origin+2, origin+3
 	config := filepath.Join(l.dir, "agent.json")
-	settings := fmt.Appendf(nil, agentConfig, ports[0], ports[1], ports[2], l.dir)
+	settings := fmt.Appendf(nil, agentConfig, httpPort, rpcPort, serfPort, l.dir)
 	require.NoError(l, os.WriteFile(config, settings, 0o600))
 	agent := exec.Command("nomad", "agent", "-dev", "-config", config)
 	require.NoError(l, agent.Start())
@@ -77,7 +71,7 @@ func startNomadAgent(l *lab) *nomadAgent {
 		_ = agent.Wait()
 	})
 
-	a := &nomadAgent{lab: l, addr: fmt.Sprint("http://127.0.0.1:", ports[0])}
+	a := &nomadAgent{lab: l, addr: fmt.Sprint("http://127.0.0.1:", httpPort)}
 	var err error
 	a.admin, err = api.NewClient(&api.Config{Address: a.addr})
 	require.NoError(l, err)
