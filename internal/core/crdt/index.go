@@ -11,10 +11,17 @@ import (
 // index holds the entries of a replica in three orders. Each change takes logarithmic time, and a clone
 // takes constant time, because the trees are copied on write.
 type index struct {
-	byKey      *btree.BTreeG[*Entry] // ordered by key, class, element and ID
-	byID       *btree.BTreeG[*Entry] // ordered by owner and version
-	tombstones *btree.BTreeG[*Entry] // only the tombstones, ordered by time
+	byKey      hiddenTree // ordered by key, class, element and ID
+	byID       hiddenTree // ordered by owner and version
+	tombstones hiddenTree // only the tombstones, ordered by time
 }
+
+// hiddenTree holds a *btree.BTreeG[*Entry]. If a field had that type, every package that can reach a Replica through
+// its imports would compile the tree's 200 functions again. An interface with the tree's methods would hide the type
+// too, but would move the state of each iteration to the heap.
+type hiddenTree any
+
+func asTree(t hiddenTree) *btree.BTreeG[*Entry] { return t.(*btree.BTreeG[*Entry]) }
 
 func newIndex() index {
 	options := btree.Options{Degree: 16, NoLocks: true}
@@ -50,30 +57,37 @@ func lessByTime(a, b *Entry) bool {
 }
 
 func (x index) clone() index {
-	return index{byKey: x.byKey.Copy(), byID: x.byID.Copy(), tombstones: x.tombstones.Copy()}
+	return index{
+		byKey:      asTree(x.byKey).Copy(),
+		byID:       asTree(x.byID).Copy(),
+		tombstones: asTree(x.tombstones).Copy(),
+	}
 }
 
 func (x index) insert(e *Entry) {
-	x.byKey.Set(e)
-	x.byID.Set(e)
+	asTree(x.byKey).Set(e)
+	asTree(x.byID).Set(e)
 	if e.isTombstone() {
-		x.tombstones.Set(e)
+		asTree(x.tombstones).Set(e)
 	}
 }
 
 func (x index) remove(e *Entry) {
-	x.byKey.Delete(e)
-	x.byID.Delete(e)
+	asTree(x.byKey).Delete(e)
+	asTree(x.byID).Delete(e)
 	if e.isTombstone() {
-		x.tombstones.Delete(e)
+		asTree(x.tombstones).Delete(e)
 	}
 }
 
 // has reports whether the index has an entry with the ID of e.
 func (x index) has(e *Entry) bool {
-	_, exists := x.byID.Get(e)
+	_, exists := asTree(x.byID).Get(e)
 	return exists
 }
+
+// oldestTombstone returns the tombstone with the earliest time, if there is one.
+func (x index) oldestTombstone() (e *Entry, exists bool) { return asTree(x.tombstones).Min() }
 
 // from yields the entries in the order of byKey, from the key, class and element of w to the end of the index. To start
 // at the first entry of a key, pass the operation Set, which has the lowest class. The index must not change during
@@ -82,7 +96,7 @@ func (x index) from(w Write) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		lowestID := ID{Owner: Owner{Born: -1 << 63}}
 		first := &Entry{ID: lowestID, Write: w}
-		x.byKey.Ascend(first, yield)
+		asTree(x.byKey).Ascend(first, yield)
 	}
 }
 
@@ -128,6 +142,6 @@ func (x index) within(s Seen) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		first := &Entry{ID: ID{s.Owner, s.After + 1}}
 		end := &Entry{ID: ID{s.Owner, s.Version + 1}}
-		x.byID.Ascend(first, func(e *Entry) bool { return lessByID(e, end) && yield(e) })
+		asTree(x.byID).Ascend(first, func(e *Entry) bool { return lessByID(e, end) && yield(e) })
 	}
 }

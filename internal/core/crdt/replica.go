@@ -190,7 +190,7 @@ func (r *Replica) account(e *Entry, sign int) {
 func (r *Replica) Forget(before int64) Delta {
 	d := Delta{Reset: true}
 	for {
-		e, exists := r.entries.tombstones.Min()
+		e, exists := r.entries.oldestTombstone()
 		if !exists || e.Time >= before {
 			return d
 		}
