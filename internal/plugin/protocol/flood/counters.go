@@ -9,6 +9,15 @@ import (
 	"gossip/protocol"
 )
 
+// counters say how often each stored message crossed each link of a node.
+type counters struct {
+	first  linkCounts                 // the counters of the message at position 0
+	more   *slab.Chunks[linkCounts]   // the counters of the later messages: message i is at index i-1
+	memory *slab.Allocator[linkCount] // the allocator of counters, shared with the other nodes of the arena
+
+	linkChanges uint32 // the number of times that a link came up or went down
+}
+
 // linkCounts says how often one message crossed each link of the node.
 type linkCounts struct {
 	// counts has one entry for each peer, in the order that the peer list had when the message arrived. The entries of
@@ -21,13 +30,17 @@ type linkCounts struct {
 	exhaustedIn uint32
 }
 
-// epoch numbers the periods between link changes. It starts at 1, so that 0 can mean no epoch.
-func (f *flood) epoch() uint32 { return f.linkChanges + 1 }
-
 // linkCount says how often a message was sent to one peer, and accepted from it.
 type linkCount struct {
 	peer           protocol.NodeID
 	sent, accepted uint8
+}
+
+// prepare returns the setup for nodes whose counters share one allocator.
+func prepare(protocol.Values) (protocol.Setup, error) {
+	memory := new(slab.Allocator[linkCount])
+	newNode := func() protocol.Behavior { return &flood{counters: counters{memory: memory}} }
+	return protocol.Setup{New: newNode}, nil
 }
 
 // countsOf returns the counters of the message at position i, and creates them on first use.
@@ -57,6 +70,7 @@ func (f *flood) moreCounts() *slab.Chunks[linkCounts] {
 	return f.more
 }
 
+// Forgot drops the counters of the messages that have left the store.
 func (f *flood) Forgot(e protocol.Env) {
 	firstStored := gossip.Inner(e).Store().Start()
 	f.moreCounts().DropBefore(firstStored - 1) // message i is at index i-1
@@ -91,6 +105,15 @@ func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 	c.counts = append(c.counts, linkCount{peer: peer})
 	return &c.counts[len(c.counts)-1]
 }
+
+// epoch numbers the periods between link changes. It starts at 1, so that 0 can mean no epoch.
+func (f *flood) epoch() uint32 { return f.linkChanges + 1 }
+
+// isExhausted reports whether a message is known to have no copy left for any of the current peers.
+func (f *flood) isExhausted(c *linkCounts) bool { return c.exhaustedIn == f.epoch() }
+
+// markExhausted notes that a message has no copy left for any peer. The mark holds until a link changes.
+func (f *flood) markExhausted(c *linkCounts) { c.exhaustedIn = f.epoch() }
 
 // LinkChanged starts a new epoch, because a new peer may have joined that has not been sent any copies.
 func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkChange) {

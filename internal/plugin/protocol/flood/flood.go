@@ -2,10 +2,22 @@ package flood
 
 import (
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/slab"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 )
+
+// Flood is the catalog row of the protocol flood.
+var Flood = declare.BuiltIn(protocol.Protocol{
+	Name:    "flood",
+	Summary: "relay every accepted copy to all peers but its sender, up to a relay limit",
+	Doc: `
+Each message carries a relay limit R, set with send-message --relays. A node accepts a message at most R
+times from each peer and sends it at most R times to each peer. It relays every copy that it accepts to
+all peers except the sender, so each node records R x degree paths.`[1:],
+	Source:   "the Python program gossip-network-example",
+	Reliable: true,
+	Prepare:  prepare,
+}, gossip.Extension{RelaysDuplicates: true})
 
 // flood is the protocol of the Python program from which this one descends. A message has a relay limit r,
 // set by the client that publishes it. A node
@@ -19,63 +31,7 @@ import (
 // A node with only one peer has nobody to relay to, so it sends nothing back to that peer.
 type flood struct {
 	protocol.Base
-	first  linkCounts                 // the counters of the message at position 0
-	more   *slab.Chunks[linkCounts]   // the counters of the later messages: message i is at index i-1
-	memory *slab.Allocator[linkCount] // the allocator of counters, shared with the other nodes of the arena
-
-	linkChanges uint32 // the number of times that a link came up or went down
-}
-
-// Flood is the catalog row of the protocol flood.
-var Flood = declare.BuiltIn(protocol.Protocol{
-	Name:    "flood",
-	Summary: "relay every accepted copy to all peers but its sender, up to a relay limit",
-	Doc: `
-Each message carries a relay limit R, set with send-message --relays. A node accepts a message at most R
-times from each peer and sends it at most R times to each peer. It relays every copy that it accepts to
-all peers except the sender, so each node records R x degree paths.`[1:],
-	Source:   "the Python program gossip-network-example",
-	Reliable: true,
-	Prepare: func(protocol.Values) (protocol.Setup, error) {
-		memory := new(slab.Allocator[linkCount])
-		return protocol.Setup{New: func() protocol.Behavior { return &flood{memory: memory} }}, nil
-	},
-}, gossip.Extension{RelaysDuplicates: true})
-
-// Delivered is called only at the origin, because with RelaysDuplicates all copies from peers go to Receive.
-func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
-	e := gossip.Inner(env)
-	record := e.Store().At(i)
-	path := record.Arrivals[0].Path
-	p := gossip.Packet{Kind: gossip.Relay, Message: record.Message, Path: path, Relays: record.Relays}
-	f.relay(e, i, 0, &p)
-}
-
-// relay sends p, a copy of the message at position i, to the peers. It skips the peer from, and each peer that has
-// already been sent as many copies as the relay limit allows.
-func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.Packet) {
-	c := f.countsOf(e, i)
-	if c.exhaustedIn == f.epoch() {
-		return
-	}
-
-	isExhausted := true
-	peers := e.Peers()
-	for k := range peers.Len() {
-		peer := peers.At(k)
-		link := c.at(peer, k)
-		if peer != from && link.sent < p.Relays {
-			link.sent++
-			e.SendPacket(peer, p)
-		}
-		if link.sent < p.Relays {
-			isExhausted = false
-		}
-	}
-
-	if isExhausted {
-		c.exhaustedIn = f.epoch()
-	}
+	counters
 }
 
 // Receive handles every copy of a message that a peer sends, whether it is the first copy or a duplicate.
@@ -102,4 +58,40 @@ func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packe
 	path := e.AcceptCopy(from, p)
 	relay := gossip.Packet{Kind: gossip.Relay, Message: e.Store().At(i).Message, Path: path, Relays: limit}
 	f.relay(e, i, from, &relay)
+}
+
+// relay sends p, a copy of the message at position i, to the peers. It skips the peer from, and each peer that has
+// already been sent as many copies as the relay limit allows.
+func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.Packet) {
+	c := f.countsOf(e, i)
+	if f.isExhausted(c) {
+		return
+	}
+
+	isExhausted := true
+	peers := e.Peers()
+	for k := range peers.Len() {
+		peer := peers.At(k)
+		link := c.at(peer, k)
+		if peer != from && link.sent < p.Relays {
+			link.sent++
+			e.SendPacket(peer, p)
+		}
+		if link.sent < p.Relays {
+			isExhausted = false
+		}
+	}
+
+	if isExhausted {
+		f.markExhausted(c)
+	}
+}
+
+// Delivered is called only at the origin, because with RelaysDuplicates all copies from peers go to Receive.
+func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
+	e := gossip.Inner(env)
+	record := e.Store().At(i)
+	path := record.Arrivals[0].Path
+	p := gossip.Packet{Kind: gossip.Relay, Message: record.Message, Path: path, Relays: record.Relays}
+	f.relay(e, i, 0, &p)
 }
