@@ -65,6 +65,16 @@ func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip
 	return witness
 }
 
+// withWitness returns the sender's own entry of a packet, with its witness for the receiver. Nobody accuses a node in
+// its own entry, so the wire protocol puts the witness in the place of the accuser.
+func withWitness(self gossip.Descriptor, witness gossip.NodeID) gossip.Descriptor {
+	self.Accuser = witness
+	return self
+}
+
+// witnessIn returns the witness that withWitness has put into an entry.
+func witnessIn(sender gossip.Descriptor) gossip.NodeID { return sender.Accuser }
+
 // noteWitness handles the witness that a member names: it notes a possible bridge to the member, and starts a check of
 // the witness. isRequest says that the member asks for a bridge.
 func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isRequest bool) {
@@ -105,7 +115,7 @@ func (r *rings) askForBridges(e gossip.MemberEnv) {
 
 		r.bridges[i].asked = true
 		r.reach.check(e, b.id)
-		self := gossip.Descriptor{ID: e.ID(), Accuser: r.witnessFor(e, b.id)} // the Accuser field carries the witness
+		self := withWitness(gossip.Descriptor{ID: e.ID()}, r.witnessFor(e, b.id))
 		e.SendMembers(b.id, view.Neighbor, gossip.MemberPacket{List: []gossip.Descriptor{self}})
 	}
 }

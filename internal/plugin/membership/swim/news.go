@@ -132,8 +132,7 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 // complete appends the node's own entry to the list of a packet, and then the queued updates. With memberlist's rules,
 // it also chooses the packet's stream.
 func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
-	self := s.self
-	self.Accuser = s.rings.witnessFor(e, to) // in the sender's own entry, this field is the witness; see bridges.go
+	self := withWitness(s.self, s.rings.witnessFor(e, to))
 	p.List = slices.Grow(p.List, 1+min(len(s.news), maxNews))
 	p.List = append(p.List, self)
 

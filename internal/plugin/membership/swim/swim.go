@@ -52,7 +52,7 @@ type swim struct {
 // The packets that only SWIM has.
 //
 // News and all packets of a probe also carry updates in their lists. In these lists, the Number of a descriptor is the
-// incarnation of the member. The Accuser in the sender's own descriptor is the sender's witness; see bridges.go.
+// incarnation of the member. The sender's own descriptor also names its witness; see withWitness.
 var (
 	// Nack tells the sender of a PingFor that its target has not replied so far.
 	Nack = view.NewKind("nack", "/NACK")
@@ -304,8 +304,8 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 			continue
 		}
 		switch {
-		case d.ID == from: // the Accuser is the sender's witness
-			r.noteWitness(e, from, d.Accuser, kind == view.Neighbor)
+		case d.ID == from:
+			r.noteWitness(e, from, witnessIn(d), kind == view.Neighbor)
 		case d.ID == e.ID() && r.peers.Has(d.Accuser): // this node has missed a probe from the Accuser
 			s.reach.check(e, d.Accuser)
 		}
