@@ -55,8 +55,8 @@ func (o Options) routes() *http.ServeMux {
 	mux.Handle("POST /replay", JSONHandler(replayer.replay))
 	mux.Handle("POST /map", JSONHandler(serveMap))
 	mux.Handle("POST /flags", JSONHandler(listFlags))
-	mux.Handle("POST /form", JSONHandler(withSettings(o.describeSettings)))
-	mux.Handle("POST /commands", JSONHandler(withSettings(o.listCommands)))
+	mux.Handle("POST /form", JSONHandler(o.describeSettings))
+	mux.Handle("POST /commands", JSONHandler(o.listCommands))
 	mux.Handle("POST /change", JSONHandler(o.changeSettings))
 	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
 	mux.Handle("POST /lessons", JSONHandler(o.listLessons))
@@ -103,14 +103,15 @@ func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 	})
 }
 
-// withSettings adapts a function of settings to JSONHandler. The settings are the form in the body of the request.
+// withSettings adapts a function of settings to JSONHandler.
 func withSettings[T any](f func(context.Context, url.Values) (T, error)) func(*http.Request) (T, error) {
 	return func(r *http.Request) (T, error) {
-		if err := r.ParseForm(); err != nil {
+		settings, err := readSettings(r)
+		if err != nil {
 			var zero T
-			return zero, problem.Usagef("invalid settings in the request: %v", err)
+			return zero, err
 		}
-		return f(r.Context(), r.PostForm)
+		return f(r.Context(), settings)
 	}
 }
 

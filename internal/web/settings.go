@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"encoding/json"
 	"net/http"
 	"net/url"
@@ -14,20 +13,36 @@ import (
 	"gossip/internal/web/form"
 )
 
+// readSettings returns the settings of a request, which are the form in its body.
+func readSettings(r *http.Request) (url.Values, error) {
+	if err := r.ParseForm(); err != nil {
+		return nil, problem.Usagef("invalid settings in the request: %v", err)
+	}
+	return r.PostForm, nil
+}
+
 // describeSettings returns the controls for the settings in the request.
-func (o Options) describeSettings(ctx context.Context, settings url.Values) (form.Form, error) {
+func (o Options) describeSettings(r *http.Request) (form.Form, error) {
+	settings, err := readSettings(r)
+	if err != nil {
+		return form.Form{}, err
+	}
 	described, err := form.Describe(settings)
 	if err != nil {
-		return described, err
+		return form.Form{}, err
 	}
 
 	// The commands are made again, so that they show the name of an uploaded file instead of its temporary path.
-	described.Commands, err = o.listCommands(ctx, settings)
-	return described, err
+	described.Commands = form.Commands(o.Uploads.withFileNames(settings))
+	return described, nil
 }
 
-// listCommands returns the command line of each run that the settings describe. It does not validate the settings.
-func (o Options) listCommands(_ context.Context, settings url.Values) ([]string, error) {
+// listCommands returns the command line of each run that the request describes. It does not validate the settings.
+func (o Options) listCommands(r *http.Request) ([]string, error) {
+	settings, err := readSettings(r)
+	if err != nil {
+		return nil, err
+	}
 	return form.Commands(o.Uploads.withFileNames(settings)), nil
 }
 
