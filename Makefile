@@ -14,17 +14,22 @@ PLANS   ?= 1000
 CHECKS  ?= 1000
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
-# The programs are static, contain no paths of this machine, and name their commit if git can tell it.
-RELEASE_GO = CGO_ENABLED=0 GOFLAGS='$(shell $(GO) env GOFLAGS) -trimpath -buildvcs=$(BUILDVCS)' $(GO)
+# The programs are static, contain no paths of this machine and no debug information, and name their commit if git can
+# tell it. Go compiles every package again for other settings, so the tests and the linters use these too. The flags of
+# the compiler are repeated in .ci/as-plain-user, scripts/dist/contents.go and internal/test/e2e/install_linux_test.go.
+BUILD_FLAGS = -trimpath -gcflags=all=-dwarf=false -ldflags=-w -buildvcs=$(BUILDVCS)
+RELEASE_ENV = CGO_ENABLED=0 GOFLAGS='$(shell $(GO) env GOFLAGS) $(BUILD_FLAGS)'
+RELEASE_GO = $(RELEASE_ENV) $(GO)
 BUILDVCS = $(if $(shell git rev-parse HEAD 2>/dev/null),auto,false)
 
-# COUNT=1 bypasses Go's test cache.
-TEST = $(GO) test$(if $(COUNT), -count=$(COUNT))
+# COUNT=1 bypasses Go's test cache. make lint runs all of vet, so the tests need not run a part of it.
+TEST = $(RELEASE_GO) test -vet=off$(if $(COUNT), -count=$(COUNT))
 
 # The portable packages only compute, and also compile for the browser. The others use processes and sockets.
 PORTABLE_PACKAGES = $(patsubst %,./internal/%/...,sim plugin study web core files model base) ./topology/...
 PROCESS_PACKAGES = ./cmd/... $(patsubst %,./internal/%/...,cluster judge live real test) ./protocol/... ./scripts/...
 
+STATICCHECK = honnef.co/go/tools/cmd/staticcheck
 E2E_PACKAGE = ./internal/test/e2e
 LONG_PACKAGES = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' .)))
 
@@ -54,7 +59,7 @@ test-long: build ## run the long tests: browser, Nomad, papers, chaos, installat
 
 .PHONY: race
 race: ## run the packages that have goroutines under the race detector, which needs a C compiler
-	scripts/race.sh
+	$(RELEASE_ENV) scripts/race.sh
 
 .PHONY: ci
 ci: export COUNT = 1
@@ -91,24 +96,25 @@ e2e: ## run the tests with real processes only, the long ones too
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
-	scripts/fuzz.sh $(FUZZ) $(CHECKS)
+	$(RELEASE_ENV) scripts/fuzz.sh $(FUZZ) $(CHECKS)
 
-# The macOS packages are compiled only for their types, so without optimization.
+# The macOS packages are compiled only for their types, so without optimization. staticcheck is started with
+# go run, because go tool ignores the build flags, and would compile the standard library again.
 .PHONY: lint
 lint: ## gofmt, vet (also for macOS), a build for js, staticcheck, and the installed linters of other languages
 	gofmt -d cmd internal protocol topology scripts
-	$(GO) vet ./...
+	$(RELEASE_GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./...
 	GOOS=js GOARCH=wasm $(RELEASE_GO) build $(PORTABLE_PACKAGES)
 	GOOS=js GOARCH=wasm $(RELEASE_GO) vet ./internal/web/worker
-	$(GO) tool staticcheck ./...
+	$(RELEASE_GO) run $(STATICCHECK) ./...
 	scripts/lint.sh
 
 .PHONY: lint-contenders
 lint-contenders: ## vet and staticcheck for the modules with go-libp2p-pubsub and memberlist, which it downloads
-	$(GO) build -o $(BIN)/tools/ honnef.co/go/tools/cmd/staticcheck
-	cd scripts/memberlist && $(GO) vet . && '$(abspath $(BIN))/tools/staticcheck' .
-	cd scripts/libp2p && $(GO) vet . && '$(abspath $(BIN))/tools/staticcheck' .
+	$(RELEASE_GO) build -o $(BIN)/tools/ $(STATICCHECK)
+	cd scripts/memberlist && $(RELEASE_GO) vet . && $(RELEASE_ENV) '$(abspath $(BIN))/tools/staticcheck' .
+	cd scripts/libp2p && $(RELEASE_GO) vet . && $(RELEASE_ENV) '$(abspath $(BIN))/tools/staticcheck' .
 
 .PHONY: fmt
 fmt: ## format the sources
@@ -125,19 +131,19 @@ bench: build ## write the figures of doc/reference/measurements.md and the READM
 
 .PHONY: bench-go
 bench-go: ## run every Go benchmark once, except that of make maelstrom
-	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./protocol/... ./topology/...
+	$(TEST) -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/... ./protocol/... ./topology/...
 
 .PHONY: maelstrom
 maelstrom: ## measure gossip maelstrom under gossip judge, and the judge itself: 14 settings, 30 s each
-	$(GO) test -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip/cli
+	$(TEST) -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip/cli
 
 .PHONY: sim
 sim: ## test every protocol with SEEDS (500) random fault plans in the simulator
-	$(GO) test -count=1 -run 'Storms|Mass|Mend' ./internal/sim -seeds $(SEEDS)
+	$(TEST) -count=1 -run 'Storms|Mass|Mend' ./internal/sim -seeds $(SEEDS)
 
 .PHONY: heal
 heal: ## test that the overlay of every membership heals, with PLANS (1000) random fault plans each
-	$(GO) test -count=1 -timeout 0 -run 'OverlaysHeal' ./internal/sim -plans $(PLANS)
+	$(TEST) -count=1 -timeout 0 -run 'OverlaysHeal' ./internal/sim -plans $(PLANS)
 
 .PHONY: reproduce
 reproduce: build ## compare the simulator with published results, formulas and an independent implementation
@@ -158,7 +164,7 @@ doc: ## update the generated tables of the manual, and the output that it shows
 
 .PHONY: animation
 animation: ## record the picture of the README from the web UI; needs Chromium
-	$(GO) test -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/guides/web-ui.gif)'
+	$(TEST) -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/guides/web-ui.gif)'
 
 .PHONY: man
 man: build ## write the man pages to man/

@@ -4,7 +4,12 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # The reports of the race detector need no debug information, and compiling is an eighth faster without it.
-race() { CGO_ENABLED=1 "${GO:-go}" test -race -gcflags=all=-dwarf=false -vet=off -count=1 -p 4 -parallel 8 "$@"; }
+# They keep their full paths. The tests run without cgo, so that the programs which they build come from the cache of
+# make build.
+race() {
+	CGO_ENABLED=1 "${GO:-go}" test -race -gcflags=all=-dwarf=false -trimpath=false -exec 'env CGO_ENABLED=0' \
+		-vet=off -count=1 -p 4 -parallel 8 "$@"
+}
 
 starts_goroutine='^[[:space:]]*go [[:alpha:]]|[.]Go[(]|[.]AfterFunc[(]|parallel[.][[:upper:]]'
 files=$(grep -rlE --include '*.go' --exclude '*_test.go' "$starts_goroutine" ./{cmd,internal,protocol,scripts,topology})

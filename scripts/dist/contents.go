@@ -26,10 +26,11 @@ func output(ctx context.Context, env []string, words ...string) ([]byte, error) 
 }
 
 // environment returns the environment variables for building for the platform. Besides choosing the platform, they
-// override settings in the user's environment that would change the programs.
+// override settings in the user's environment that would change the programs. The flags are those of make build, so
+// that both use the same compiled packages.
 func (p platform) environment() []string {
-	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOAMD64=v1",
-		"GOARM64=v8.0", "GOEXPERIMENT=", "GOWORK=off"}
+	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-trimpath -gcflags=all=-dwarf=false",
+		"GOAMD64=v1", "GOARM64=v8.0", "GOEXPERIMENT=", "GOWORK=off"}
 }
 
 // buildPrograms builds the programs for a platform, without debugging information, and returns their programFiles.

@@ -51,15 +51,28 @@ func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
 }
 
-// CI runs make test. It notices a test that fails under plain go test only as long as make adds nothing to that.
-func TestMakeTestIsPlainGoTest(t *testing.T) {
+// make test runs the same tests as plain go test ./..., and only builds them differently.
+func TestMakeTestAddsOnlyBuildFlags(t *testing.T) {
 	t.Parallel()
 	makefile := readProjectFile(t, "Makefile")
-	assert.Contains(t, makefile, "\nTEST = $(GO) test$(if $(COUNT), -count=$(COUNT))\n")
+	assert.Subset(t, strings.Split(makefile, "\n"), []string{
+		"BUILD_FLAGS = -trimpath -gcflags=all=-dwarf=false -ldflags=-w -buildvcs=$(BUILDVCS)",
+		"RELEASE_ENV = CGO_ENABLED=0 GOFLAGS='$(shell $(GO) env GOFLAGS) $(BUILD_FLAGS)'",
+		"RELEASE_GO = $(RELEASE_ENV) $(GO)",
+		"TEST = $(RELEASE_GO) test -vet=off$(if $(COUNT), -count=$(COUNT))",
+	})
 	assert.Regexp(t, `(?m)^test: ##.*\n\t\$\(TEST\) \./\.\.\.\n\n`, makefile)
 
 	exports := regexp.MustCompile(`(?m)^[^#\n]*\bexport\b.*`).FindAllString(makefile, -1)
 	assert.Equal(t, []string{"ci: export COUNT = 1"}, exports)
+}
+
+// CI must notice a test that passes only with the build flags of make test.
+func TestCIAlsoRunsPlainGoTest(t *testing.T) {
+	t.Parallel()
+	assert.Contains(t, readProjectFile(t, ".ci/run"),
+		`make test-processes TEST="go test -count=1 -exec '$PWD/.ci/as-plain-user'"`)
+	assert.Contains(t, readProjectFile(t, ".github/workflows/ci.yml"), "- run: go test ./...\n")
 }
 
 // TestManualLinks checks that every link has a target, that a link to a page shows its title, and that every page is

@@ -18,7 +18,7 @@ import (
 )
 
 // releaseSettings let builds in any directory share Go's build cache with make build, and work without git.
-var releaseSettings = []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath -buildvcs=false"}
+var releaseSettings = []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath -gcflags=all=-dwarf=false -buildvcs=false"}
 
 // shell runs a command in a directory, as somebody who has no make around it, and returns its output.
 func shell(t *testing.T, dir string, words ...string) string {
