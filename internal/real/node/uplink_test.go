@@ -51,6 +51,13 @@ func (u uploadingNode) takenAt(at time.Duration) (sizes []int) {
 	return sizes
 }
 
+// assertArrival checks that the writers get the given numbers of bytes at a time, and nothing a nanosecond earlier.
+func (u uploadingNode) assertArrival(at time.Duration, sizes []int) {
+	u.t.Helper()
+	assert.Equal(u.t, []int{0, 0, 0}, u.takenAt(at-time.Nanosecond), "just before %v", at)
+	assert.Equal(u.t, sizes, u.takenAt(at), "at %v", at)
+}
+
 func TestBusyLinksShareTheUpload(t *testing.T) {
 	t.Parallel()
 	u := newUploadingNode(t, wire.Conditions{Latency: "15ms"})
@@ -58,12 +65,16 @@ func TestBusyLinksShareTheUpload(t *testing.T) {
 	u.put(1, gossip.Relay, 200)
 	u.put(2, gossip.Offer, 10)
 	assert.Equal(t, 2, u.status().Uploading)
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(45*ms-1))
-	assert.Equal(t, []int{0, 0, 10}, u.takenAt(45*ms))
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(225*ms-1))
-	assert.Equal(t, []int{100, 0, 0}, u.takenAt(225*ms))
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(325*ms-1))
-	assert.Equal(t, []int{0, 200, 0}, u.takenAt(325*ms))
+
+	const (
+		latency    = 15 * ms
+		firstLeft  = 3 * 10 * ms         // three links upload 10 bytes each
+		secondLeft = firstLeft + 2*90*ms // two links upload 90 more bytes each
+		thirdLeft  = secondLeft + 100*ms // the last link uploads its other 100 bytes alone
+	)
+	u.assertArrival(firstLeft+latency, []int{0, 0, 10})
+	u.assertArrival(secondLeft+latency, []int{100, 0, 0})
+	u.assertArrival(thirdLeft+latency, []int{0, 200, 0})
 	assert.Zero(t, u.status().Uploading)
 }
 
@@ -74,8 +85,9 @@ func TestACutLinkGivesUpItsShare(t *testing.T) {
 	u.put(1, gossip.Relay, 100)
 	u.takenAt(40 * ms)
 	require.True(t, new(Node).addPeer(u.driver, wire.Peer{ID: 2, Conditions: wire.Conditions{Loss: 1}}))
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(120*ms-1))
-	assert.Equal(t, []int{100, 0, 0}, u.takenAt(120*ms))
+
+	// The first link has uploaded 20 bytes in the shared 40 ms, and uploads the other 80 alone.
+	u.assertArrival(40*ms+80*ms, []int{100, 0, 0})
 	assert.Equal(t, []int{0, 0, 0}, u.takenAt(time.Second))
 }
 
@@ -86,6 +98,8 @@ func TestWaitingPacketsFollowANewRate(t *testing.T) {
 	u.takenAt(500 * ms)
 	u.put(1, gossip.Relay, 1000)
 	u.followUploadRate([]wire.Peer{{Conditions: wire.Conditions{Upload: 5000}}})
+
+	// The first packet has 500 bytes left. At half of 5 bytes in a millisecond, they take 200 ms.
 	assert.Equal(t, []int{1000, 0, 0}, u.takenAt(700*ms))
 	u.followUploadRate(nil)
 	assert.Equal(t, []int{0, 1000, 0}, u.takenAt(700*ms), "without a limit it leaves at once")
@@ -108,10 +122,11 @@ func TestAPausedNodeUploadsNothing(t *testing.T) {
 	u := newUploadingNode(t, wire.Conditions{})
 	u.put(0, gossip.Relay, 1000)
 	u.takenAt(350 * ms)
-	u.clock.now = 10 * time.Second // the tick after the last one counts
+	u.clock.now = 10 * time.Second
 	u.finishUploads()
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(10600*ms-1))
-	assert.Equal(t, []int{1000, 0, 0}, u.takenAt(10600*ms))
+
+	// The pause counts from the tick after the last check, at 400 ms. So 600 bytes are left.
+	u.assertArrival(10*time.Second+600*ms, []int{1000, 0, 0})
 }
 
 func TestTheLatencyIsThatOfWhenAPacketLeaves(t *testing.T) {
@@ -119,8 +134,9 @@ func TestTheLatencyIsThatOfWhenAPacketLeaves(t *testing.T) {
 	u := newUploadingNode(t, wire.Conditions{Latency: "10ms"})
 	u.put(0, gossip.Relay, 100)
 	u.peers[0].setConditions(wire.Conditions{Latency: "200ms", Upload: 1000})
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(300*ms-1))
-	assert.Equal(t, []int{100, 0, 0}, u.takenAt(300*ms))
+
+	const upload, newLatency = 100 * ms, 200 * ms
+	u.assertArrival(upload+newLatency, []int{100, 0, 0})
 }
 
 func TestALinkWithAnUploadDoesNotLookIdle(t *testing.T) {
@@ -138,8 +154,13 @@ func TestAnUrgentPacketOvertakesThoseThatWaitForTheUpload(t *testing.T) {
 	u.put(0, gossip.Relay, 100)
 	u.put(0, gossip.Relay, 200)
 	u.put(0, &gossip.PacketKind{Urgent: true}, 10)
-	assert.Equal(t, []int{100, 0, 0}, u.takenAt(125*ms-1))
-	assert.Equal(t, []int{10, 0, 0}, u.takenAt(125*ms))
-	assert.Equal(t, []int{0, 0, 0}, u.takenAt(325*ms-1))
-	assert.Equal(t, []int{200, 0, 0}, u.takenAt(325*ms))
+
+	const (
+		latency    = 15 * ms
+		urgentLeft = 100*ms + 10*ms // it waits only for the packet whose upload has begun
+		lastLeft   = urgentLeft + 200*ms
+	)
+	assert.Equal(t, []int{100, 0, 0}, u.takenAt(urgentLeft+latency-time.Nanosecond))
+	assert.Equal(t, []int{10, 0, 0}, u.takenAt(urgentLeft+latency))
+	u.assertArrival(lastLeft+latency, []int{200, 0, 0})
 }
