@@ -85,7 +85,8 @@ func TestAStartDoesNotReplaceADurableNetworkWithADamagedStateFile(t *testing.T) 
 		data, err := os.ReadFile(dir.RecordPath())
 		require.NoError(t, err)
 		require.NoError(t, os.Remove(dir.RecordPath()))
-		if data = damage(data); data != nil {
+		data = damage(data)
+		if data != nil {
 			require.NoError(t, os.WriteFile(dir.RecordPath(), data, 0o600))
 		}
 		assert.ErrorIs(t, home.checkNameFree(t.Context(), "net"), problem.Busy, name)

@@ -44,7 +44,8 @@ func TestRecoveryIsExtendedByProgress(t *testing.T) {
 	for extends, outcome := range map[bool]Outcome{false: Invalid, true: Valid} {
 		var longest time.Duration
 		r := (&trial{behaviors: with(floods), nodes: 6, kind: "line", change: func(c *Config) {
-			if c.Network.Latency = link.Constant(2 * time.Second); extends {
+			c.Network.Latency = link.Constant(2 * time.Second)
+			if extends {
 				c.Patience = func(stall Stall) time.Duration {
 					longest = max(longest, stall.Length)
 					return c.Recovery

@@ -73,7 +73,8 @@ func TestQueueSortsFullSlots(t *testing.T) {
 			push(begin + random.Int64N(width))
 		}
 		for q.due(begin + width) {
-			if got = append(got, *q.pop()); len(got) == count/2 {
+			got = append(got, *q.pop())
+			if len(got) == count/2 {
 				push(q.now)
 				push(begin + width - 1)
 			}

@@ -178,7 +178,8 @@ func peerScore() pubsub.Option {
 // dropper itself runs the honest code.
 func (o *observer) silenceDroppers(from peer.ID, rpc *pubsub.RPC) error {
 	if o.drops[from] {
-		if rpc.Publish = nil; rpc.Control != nil {
+		rpc.Publish = nil
+		if rpc.Control != nil {
 			rpc.Control.Ihave = nil
 		}
 	}

@@ -43,7 +43,8 @@ func TestNoDamageOfTheStateFileCostsTheJournals(t *testing.T) {
 		data, err := os.ReadFile(dir.RecordPath())
 		require.NoError(t, err)
 		require.NoError(t, os.Remove(dir.RecordPath()))
-		if data = damage(data); data != nil {
+		data = damage(data)
+		if data != nil {
 			require.NoError(t, os.WriteFile(dir.RecordPath(), data, 0o600))
 		}
 		got, err := dir.Read()
@@ -52,7 +53,8 @@ func TestNoDamageOfTheStateFileCostsTheJournals(t *testing.T) {
 		assert.True(t, got.FromBackup, name)
 
 		require.NoError(t, os.Remove(filepath.Join(dir.Path(), BackupFile)))
-		if _, err = dir.Read(); name != "other time" { // which is valid, with a missing journal
+		_, err = dir.Read()
+		if name != "other time" { // which is valid, with a missing journal
 			assert.Contains(t, problem.HintOf(err), "start-network line -n 4 --durable", name)
 			assert.NotContains(t, problem.HintOf(err), "remove", name)
 		}

@@ -210,7 +210,8 @@ func randomHistory(t *rapid.T, forgets bool, pulled func(r *Replica)) (all []*Re
 	for range rapid.IntRange(0, 60).Draw(t, "steps") {
 		r, now := some.Draw(t, "replica"), rapid.Int64Range(1, 50).Draw(t, "now")
 		w := Write{Key: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "key")}
-		switch w.Op = ops.Draw(t, "op"); w.Op {
+		w.Op = ops.Draw(t, "op")
+		switch w.Op {
 		case "pull":
 			pull(r, some.Draw(t, "from"), rapid.IntRange(1, 2000).Draw(t, "budget"))
 			pulled(r)

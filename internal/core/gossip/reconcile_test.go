@@ -414,7 +414,8 @@ func TestAnyCheckedPacketIsAnswered(t *testing.T) {
 		slices.SortFunc(bounds, compareKeys)
 		for i := 0; i+1 < len(bounds); i += 2 {
 			r := Range{From: bounds[i], To: bounds[i+1], Count: rapid.Int().Draw(rt, "count")}
-			if r.List = rapid.Bool().Draw(rt, "list"); r.List {
+			r.List = rapid.Bool().Draw(rt, "list")
+			if r.List {
 				r.Keys = []Key{r.From}
 			}
 			p.Ranges = append(p.Ranges, r)

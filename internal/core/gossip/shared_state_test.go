@@ -78,7 +78,8 @@ var largeValue = strings.Repeat("x", 60_000)
 // largeDelta returns a delta with one entry of node 2.
 func largeDelta(version uint64, op crdt.Op, key string) crdt.Delta {
 	e := &crdt.Entry{ID: crdt.ID{Owner: crdt.Owner{Node: 2}, Version: version}, Time: int64(version)}
-	if e.Op, e.Key = op, key; op == crdt.Set {
+	e.Write = crdt.Write{Op: op, Key: key}
+	if op == crdt.Set {
 		e.Value = largeValue
 	}
 	return crdt.Delta{Seen: []crdt.Seen{{ID: e.ID, After: version - 1}}, Entries: []*crdt.Entry{e}}

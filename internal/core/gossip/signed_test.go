@@ -91,7 +91,8 @@ func TestAReconciliationWithAForgerEnds(t *testing.T) {
 			if a := queue[0]; a.Kind == Send {
 				actions, err := nodes[a.Peer].Step(2, Event{Kind: Receive, Peer: 3 - a.Peer, Packet: &a.Packet}, nil)
 				require.NoError(t, err)
-				if queue = append(queue, actions...); a.Packet.Kind == Repair {
+				queue = append(queue, actions...)
+				if a.Packet.Kind == Repair {
 					repairs++
 				}
 				require.LessOrEqual(t, repairs, forger.Store().Len(), "%+v", c)

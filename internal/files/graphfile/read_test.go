@@ -33,7 +33,8 @@ func graphText(g *Graph) string {
 		text := node(e[0]) + "-" + node(e[1])
 		hasEdge[e[0]], hasEdge[e[1]] = true, true
 		if g.Values != nil && !math.IsNaN(g.Values[k]) {
-			if text += fmt.Sprint(":", g.Values[k]); g.Reverse != nil && g.Reverse[k] != g.Values[k] {
+			text += fmt.Sprint(":", g.Values[k])
+			if g.Reverse != nil && g.Reverse[k] != g.Values[k] {
 				text += fmt.Sprint("<", g.Reverse[k])
 			}
 			if g.Weights == nil {

@@ -119,7 +119,8 @@ func FuzzLines(f *testing.F) {
 		text = "first line\n" + strings.NewReplacer(byteOrderMark, "?", "\x00", "?").Replace(text)
 		var want []string
 		for line := range strings.SplitSeq(text, "\n") {
-			if line = strings.TrimSuffix(line, "\r"); len(line) > limit {
+			line = strings.TrimSuffix(line, "\r")
+			if len(line) > limit {
 				want = append(want, "!")
 			} else if strings.TrimSpace(line) != "" {
 				want = append(want, line)

@@ -77,7 +77,8 @@ func TestQueueAgreesWithAFluidModel(t *testing.T) {
 				}
 				now += step
 				for id, waiting := range flows {
-					if waiting[0].remaining -= step * share; waiting[0].remaining < 1e-9 {
+					waiting[0].remaining -= step * share
+					if waiting[0].remaining < 1e-9 {
 						want[waiting[0].id], flows[id] = now, waiting[1:]
 					}
 					if len(flows[id]) == 0 {

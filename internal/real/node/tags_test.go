@@ -67,7 +67,8 @@ func TestSamplingIsFairForEachFilter(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nw := start(t, ringOf(5), patient, func(c *Config) {
-			if c.Tags = []string{fmt.Sprint("port=", 80+c.ID)}; c.ID <= 3 {
+			c.Tags = []string{fmt.Sprint("port=", 80+c.ID)}
+			if c.ID <= 3 {
 				c.Tags = append(c.Tags, "role=web")
 			}
 		})

@@ -115,7 +115,8 @@ func TestLongARealNodeUnderHeavyAttack(t *testing.T) {
 		for i := range most {
 			conn, err := dialAside(addr)
 			require.NoError(t, err, "connection %d", i)
-			if open = append(open, conn); i%3 == 0 { // half a request and then nothing
+			open = append(open, conn)
+			if i%3 == 0 { // half a request and then nothing
 				_, _ = io.WriteString(conn, "/PEERS")
 			}
 		}

@@ -231,7 +231,8 @@ func (l *lab) commandsOnHostsAreInterrupted() {
 				timer.Stop()
 				var now string
 				testenv.Until(l.T, func() error {
-					if now = l.picture(); now != after && (now != before || failure == nil) {
+					now = l.picture()
+					if now != after && (now != before || failure == nil) {
 						return fmt.Errorf("before: %s\nafter:  %s\nnow:    %s", before, after, now)
 					}
 					return nil
@@ -295,7 +296,8 @@ func (l *lab) clockIsAhead() {
 			for _, e := range events {
 				isPlausible(time.Since(time.Unix(0, e.TimeNS)), "watch")
 				isPlausible(e.SinceAccepted, "watch")
-				if seen[e.Node] = true; len(seen) == 3 {
+				seen[e.Node] = true
+				if len(seen) == 3 {
 					stop()
 				}
 			}

@@ -22,7 +22,8 @@ func (l *lab) lossyArrivals() (numbers []int) {
 	var held string
 	testenv.Until(l.T, func() error {
 		l.say(1, "/NEW:1|later\n")
-		if held = l.do("get-messages 2 all"); !strings.Contains(held, "later") {
+		held = l.do("get-messages 2 all")
+		if !strings.Contains(held, "later") {
 			return fmt.Errorf("no later message has arrived: %s", held)
 		}
 		return nil

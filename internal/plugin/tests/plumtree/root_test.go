@@ -52,7 +52,8 @@ func (f follower) grafts(t *testing.T, origin gossip.NodeID, ns int64) bool {
 	f.announce(origin, ns, 1)
 	var sent []gossip.Action
 	for range 3 { // the timer can be set for an earlier message, and the timeout can grow
-		if sent = f.FireWhenDue(timerGraft); len(sent) > 0 {
+		sent = f.FireWhenDue(timerGraft)
+		if len(sent) > 0 {
 			break
 		}
 	}
