@@ -160,9 +160,9 @@ func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 	settings.MarkEveryday(fs, "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory",
 		"scenario")
 	groupFlags(cmd,
-		flagGroup{"Flags:", ""},
-		flagGroup{"Protocol Flags:", protocolAdviceFlags},
-		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
+		flagGroup{title: "Flags:"},
+		flagGroup{title: "Protocol Flags:", flags: protocolAdviceFlags},
+		flagGroup{title: "Failure Detection Flags:", flags: "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
 }
 
 // parse reads the arguments, and checks the flags for the kind of advice that they ask for.

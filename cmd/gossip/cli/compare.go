@@ -122,7 +122,7 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) error {
 		err = c.print(report)
 	}
 	if !c.wantsJSON() {
-		opts.printNotes(c)
+		opts.network.printBriefNotes(c)
 	}
 	if err != nil || len(report.Metrics) == 0 { // there is no text that names the seed
 		opts.network.noteSeed(c)
@@ -132,12 +132,4 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) error {
 		return err
 	}
 	return report.Disagreement()
-}
-
-// printNotes says how the settings were understood, in the most important notes.
-func (o *compareOptions) printNotes(c *cli) {
-	for _, line := range o.network.notes().Brief() {
-		c.inform("%s", line)
-	}
-	notePresetSettings(c, &o.network.Preset, o.network.Topology)
 }

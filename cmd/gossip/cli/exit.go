@@ -95,17 +95,24 @@ type errorReport struct {
 	Hint  string `json:"hint"`
 	Code  int    `json:"code"`
 
-	Incomplete bool `json:"incomplete,omitempty"` // see incompleteError
+	Incomplete bool `json:"incomplete,omitempty"` // see markIncomplete
 }
 
-// incompleteError marks an error that may be due to missing state. The node has not fetched the shared state from its
+// markIncomplete says that an error may be due to missing state: the node has not fetched the shared state from its
 // peers, so it may lack keys or tags that other nodes have.
+func markIncomplete(err error) error { return incompleteError{err} }
+
 type incompleteError struct{ error }
 
 func (e incompleteError) Unwrap() error { return e.error }
 
-// settledError is the error of a command that has already finished its work. Ctrl-C does not change its exit code,
-// because Ctrl-C is also how the user closes the web UI that shows the result.
+// markSettled says that an error is that of a command that has already finished its work. Ctrl-C does not change its
+// exit code, because Ctrl-C is also how the user closes the web UI that shows the result.
+func markSettled(err error) error { return settledError{err} }
+
+// isSettled reports whether an error comes from markSettled.
+func isSettled(err error) bool { return errors.As(err, new(settledError)) }
+
 type settledError struct{ error }
 
 func (e settledError) Unwrap() error { return e.error }

@@ -96,13 +96,13 @@ func runGet(ctx context.Context, c *cli, node int, key string) error {
 // printKey prints the value in a reply to a request for one key. It fails if the reply has no value.
 func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) error {
 	found := false
-	out := jsonStream{s: &c.streams}
+	out := c.streamJSON()
 	err := reply.EachValue(ctx, func(v client.Value) {
 		found = true
 		switch {
 		case c.wantsJSON():
 			result := getResult{Node: reply.Node, Incomplete: reply.Incomplete, Value: withoutElements(v)}
-			printValueAsJSON(&out, result, v)
+			printValueAsJSON(out, result, v)
 		case v.Scalar != nil:
 			c.printValue(fmt.Sprint(v.Scalar))
 		default:
@@ -134,8 +134,8 @@ func errNoKey(reply *client.Reply, key string) error {
 	if !reply.Incomplete {
 		return err
 	}
-	return incompleteError{err.WithHint("the key may exist at other nodes, since this one has not fetched " +
-		"the shared state; choose another with --node")}
+	return markIncomplete(err.WithHint("the key may exist at other nodes, since this one has not fetched " +
+		"the shared state; choose another with --node"))
 }
 
 // printValue prints a value on a line. A script gets its exact bytes; on a terminal, control characters are escaped.
@@ -147,9 +147,9 @@ func (c *cli) printValue(value string) {
 }
 
 func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
-	out := jsonStream{s: &c.streams}
+	out := c.streamJSON()
 	out.open(wire.ReadReply{Node: reply.Node, Incomplete: reply.Incomplete, Values: []crdt.Value{}})
-	err := reply.EachValue(ctx, func(v client.Value) { printValueAsJSON(&out, withoutElements(v), v) })
+	err := reply.EachValue(ctx, func(v client.Value) { printValueAsJSON(out, withoutElements(v), v) })
 	if err == nil {
 		out.end()
 	}

@@ -138,7 +138,7 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 
 // printJSON prints the messages of a reply one at a time, because the reply can be very large.
 func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client.Reply) error {
-	out := jsonStream{s: &c.streams}
+	out := c.streamJSON()
 	out.open(wire.MessagesReply{Node: o.node, Messages: []wire.StoredMessage{}})
 
 	err := reply.EachMessage(ctx, func(m client.Message) {

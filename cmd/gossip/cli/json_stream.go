@@ -13,6 +13,9 @@ type jsonStream struct {
 	needsSep bool // the next value needs a comma, because it is not the first in its list
 }
 
+// streamJSON begins a result that is printed in pieces.
+func (s *streams) streamJSON() *jsonStream { return &jsonStream{s: s} }
+
 // value prints a whole value, without the newline that ends a line of JSON.
 func (j *jsonStream) value(v any) { j.printWithout(v, "\n") }
 

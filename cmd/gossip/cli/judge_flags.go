@@ -106,8 +106,8 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 		settings.RunSection: "search crashes repeat scenario preset *",
 	}
 	groupFlags(cmd, scenarioFlagGroups(sections,
-		flagGroup{"Grading Flags:", gradingFlags + " output"},
-		flagGroup{"Explanation Flags:", explanationFlags})...)
+		flagGroup{title: "Grading Flags:", flags: gradingFlags + " output"},
+		flagGroup{title: "Explanation Flags:", flags: explanationFlags})...)
 	registerCompletions(cmd, map[string]completer{
 		"workload": completeWords(judge.Workloads()...),
 		"trace":    completeFiles(),

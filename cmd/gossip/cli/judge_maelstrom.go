@@ -109,8 +109,8 @@ func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
 	share(sharedWorkloadFlags)
 	m.addMaelstromFlags(fs, topologies)
 	groupFlags(cmd,
-		flagGroup{"Maelstrom's Flags:", strings.Join(flagNames(fs), " ")}, // all flags that are declared so far
-		flagGroup{"Flags of gossip judge:", ownJudgeFlags})
+		flagGroup{title: "Maelstrom's Flags:", flags: strings.Join(flagNames(fs), " ")}, // all flags that are declared so far
+		flagGroup{title: "Flags of gossip judge:", flags: ownJudgeFlags})
 	share(ownJudgeFlags)
 	addIgnoredMaelstromFlags(fs)
 

@@ -61,7 +61,7 @@ func (o *judgeOptions) printJudgment(c *cli, result judgment, runErr error) erro
 }
 
 // showValue handles --trace and --ui, which show how one value spread. If showing succeeds, showValue returns
-// verdictErr, the outcome of the run, as a settledError. The wrapper keeps the exit code from changing when the user
+// verdictErr, the outcome of the run, marked as settled. The mark keeps the exit code from changing when the user
 // closes the web UI with Ctrl-C.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result, verdictErr error) error {
 	if o.trace != "" || o.ui {
@@ -72,7 +72,7 @@ func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Resu
 	if verdictErr == nil {
 		return nil
 	}
-	return settledError{verdictErr}
+	return markSettled(verdictErr)
 }
 
 // showTrace writes the file of --trace. With --ui, it then serves the web UI until ctx ends.

@@ -85,7 +85,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) int {
 	report := diagnose(err)
 	report.Hint = c.nameNetwork(report.Hint)
-	isInterrupted := ctx.Err() != nil && !errors.As(err, new(settledError))
+	isInterrupted := ctx.Err() != nil && !isSettled(err)
 	if isInterrupted {
 		report.Code = exitInterrupted
 	}

@@ -61,8 +61,8 @@ func outputsWith(t *testing.T, n note.Note) map[string]string {
 	var compare compareOptions
 	compare.network.Scenario = d.Scenario
 	compare.network.sweep = d.Sweep
-	_, outputs["compare"] = printedBy(t, outputText, compare.printNotes)
-	_, outputs["compare json"] = printedBy(t, outputJSON, compare.printNotes)
+	_, outputs["compare"] = printedBy(t, outputText, compare.network.printBriefNotes)
+	_, outputs["compare json"] = printedBy(t, outputJSON, compare.network.printBriefNotes)
 
 	page, err := recording.Simulate(t.Context(), d)
 	require.NoError(t, err)

@@ -17,12 +17,10 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/slice"
 	"gossip/internal/model/flags"
 	"gossip/internal/real/node"
 )
-
-// slicePort is the default port of a slice.
-const slicePort = "7400"
 
 // placementArgs are the flags that put a network on other machines.
 type placementArgs struct {
@@ -72,7 +70,7 @@ func (p *placementArgs) addSlices(list string) error {
 		addr = strings.TrimSpace(addr)
 		lacksPort := !strings.Contains(addr, ":") || net.ParseIP(addr) != nil // a bare IPv6 address has colons too
 		if lacksPort {
-			addr = net.JoinHostPort(addr, slicePort)
+			addr = net.JoinHostPort(addr, slice.DefaultPort)
 		}
 		if host, _, _ := net.SplitHostPort(addr); host == "" || node.CheckAddr(addr) != nil {
 			return errors.New("it must be a comma-separated list of HOST[:PORT], such as hosta,hostb:7401")

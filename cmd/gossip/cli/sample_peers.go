@@ -110,8 +110,8 @@ func errNoneTagged(reply wire.SampleReply) error {
 	if !reply.Incomplete {
 		return err
 	}
-	return incompleteError{err.WithHint("the node has not fetched the shared state, so it may lack tags; " +
-		"ask another node")}
+	return markIncomplete(err.WithHint("the node has not fetched the shared state, so it may lack tags; " +
+		"ask another node"))
 }
 
 func (r samplePeersResult) WriteText(p text.Page) error {

@@ -144,6 +144,14 @@ func (a *networkArgs) printNotes(c *cli) {
 	}
 }
 
+// printBriefNotes is like printNotes, but has only the most important notes, and no seed.
+func (a *networkArgs) printBriefNotes(c *cli) {
+	for _, line := range a.notes().Brief() {
+		c.inform("%s", line)
+	}
+	notePresetSettings(c, &a.Preset, a.Topology)
+}
+
 // notes returns all notes, the most important first: how the input was read, what distorts or limits the results, and
 // which settings were ignored or adapted.
 func (a *networkArgs) notes() note.List {

@@ -24,7 +24,7 @@ func sweepFlagGroups() []flagGroup {
 	return scenarioFlagGroups(map[settings.Section]string{
 		settings.RunSection:    "scenario * shard merge open",
 		settings.OutputSection: "output * trace ui no-browser listen",
-	}, flagGroup{"Plot Flags:", "plot chart metric " + figureFlagNames})
+	}, flagGroup{title: "Plot Flags:", flags: "plot chart metric " + figureFlagNames})
 }
 
 func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command) {

@@ -55,7 +55,7 @@ func (o *simulateOptions) noteOmissions(c *cli) {
 // printJSONWithRows prints the rows one by one, because a copy of all of them could exceed the memory.
 func printJSONWithRows(c *cli, r *report.Report) {
 	result := r.Result()
-	out := jsonStream{s: &c.streams}
+	out := c.streamJSON()
 	out.open(struct {
 		report.Result
 		Points []any `json:"points"` // hides the points of the result, so that the list is the last field

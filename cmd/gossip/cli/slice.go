@@ -45,7 +45,7 @@ the other NOMAD_* environment variables select the Nomad cluster.
 		RunE: func(cmd *cobra.Command, _ []string) error { return runSlice(cmd.Context(), c, addr, keyFile) },
 	}
 
-	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")
+	cmd.Flags().StringVar(&addr, "listen", ":"+slice.DefaultPort, "`address` to listen on, as HOST:PORT")
 	cmd.Flags().StringVar(&keyFile, "key-file", "",
 		"`file` with the network key (default: .keys/NETWORK in the state directory)")
 	registerCompletions(cmd, map[string]completer{"key-file": completeFiles()})

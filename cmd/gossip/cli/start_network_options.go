@@ -77,7 +77,7 @@ func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
 		settings.RunSection:      "scenario * foreground timeout",
 		settings.OutputSection:   "plot quiet verbose",
 	}
-	clusterFlags := flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"}
+	clusterFlags := flagGroup{title: "Cluster Flags:", flags: "slices key-file on hosts node-pool program host-memory print-job"}
 	groupFlags(cmd, scenarioFlagGroups(sections, clusterFlags)...)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
 }

@@ -24,6 +24,9 @@ import (
 	"gossip/internal/real/proc"
 )
 
+// DefaultPort is the port of a slice if its address names none.
+const DefaultPort = "7400"
+
 // Options describe the slice of a host.
 type Options struct {
 	// Dir has the state directory of this machine and the name of the network. The slice keeps its files in a
