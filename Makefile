@@ -92,7 +92,7 @@ site: ## write the web UI as a static site into SITE (site), with the lessons in
 .PHONY: e2e
 e2e: ## run the tests with real processes only, the long ones too
 	$(TEST) -timeout 30m -run . $(E2E_PACKAGE)
-	$(TEST) -timeout 30m -run . ./cmd/gossip/cli ./internal/cluster/... ./internal/real/proc ./internal/real/node
+	$(TEST) -timeout 30m -run . ./cmd/gossip/... ./internal/cluster/... ./internal/real/proc ./internal/real/node
 
 .PHONY: fuzz
 fuzz: ## fuzz every parser for FUZZ (30s) each, and draw CHECKS (1000) new cases for every property
@@ -135,7 +135,7 @@ bench-go: ## run every Go benchmark once, except that of make maelstrom
 
 .PHONY: maelstrom
 maelstrom: ## measure gossip maelstrom under gossip judge, and the judge itself: 14 settings, 30 s each
-	$(TEST) -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip/cli
+	$(TEST) -run '^$$' -bench Maelstrom -timeout 20m ./cmd/gossip/internal/commands/judging
 
 .PHONY: sim
 sim: ## test every protocol with SEEDS (500) random fault plans in the simulator
@@ -159,7 +159,7 @@ hosts: build ## as root: a network on three network namespaces, one of which is 
 
 .PHONY: doc
 doc: ## update the generated tables of the manual, and the output that it shows
-	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip/cli -update
+	$(TEST) -run '^TestReferenceTables$$' ./cmd/gossip/internal/commands/study -update
 	$(TEST) -timeout 30m -run '^Test(Readme|LongManual)$$' ./internal/test/e2e -update
 
 .PHONY: animation

@@ -15,7 +15,7 @@ starts_goroutine='^[[:space:]]*go [[:alpha:]]|[.]Go[(]|[.]AfterFunc[(]|parallel[
 files=$(grep -rlE --include '*.go' --exclude '*_test.go' "$starts_goroutine" ./{cmd,internal,protocol,scripts,topology})
 
 # The simulator only waits for one goroutine at a time. The commands follow below. The contenders are other modules.
-exempt='./(internal/sim|cmd/gossip/cli|scripts/memberlist|scripts/libp2p)'
+exempt='./(internal/sim|cmd/gossip/.*|scripts/memberlist|scripts/libp2p)'
 packages=()
 for dir in $(xargs -n 1 dirname <<<"$files" | sort -u | grep -vxE "$exempt"); do
 	if compgen -G "$dir/*_test.go" >/dev/null; then
@@ -32,4 +32,4 @@ race -skip "$computing" "${packages[@]}"
 
 scripts='bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch'
 commands="^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$/^($scripts)$"
-race -run "$commands" -skip '^TestLong' ./cmd/gossip/cli
+race -run "$commands" -skip '^TestLong' ./cmd/gossip/cli ./cmd/gossip/internal/commands/...

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/cmd/gossip/internal/syntax"
 )
 
 // This file has the other names that commands and flags accept. The help and the completion show none of them. An
@@ -56,7 +57,7 @@ func expandFlagAlias(line cmdline.Line, i int) (_ cmdline.Line, isAlias bool) {
 		return line.AsSwitch(i).Replace(i, cmdline.Flag("-o", "json")), true
 	case item.Flag == "--nodes" && line.Cmd.Flag("num-nodes") != nil:
 		return line.Rename(i, "num-nodes"), true
-	case item.Flag == "--topology" && item.HasValue && takesTopology(line.Cmd):
+	case item.Flag == "--topology" && item.HasValue && syntax.TakesTopology(line.Cmd):
 		return line.Replace(i, cmdline.Argument(item.Value)), true
 	}
 	return line, false

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/cmd/gossip/internal/exit"
 	"gossip/internal/base/text"
 )
 
@@ -33,7 +35,7 @@ func TestBadCommandLines(t *testing.T) {
 		ofSimulations(), ofTraces(), ofNearMisses()) {
 		t.Run(tt.name, func(t *testing.T) {
 			code, stdout, stderr := execute(t, tt.args...)
-			assert.Equal(t, exitUsage, code, stderr)
+			assert.Equal(t, exit.Usage, code, stderr)
 			assert.Empty(t, stdout)
 			first, rest, _ := strings.Cut(stderr, "\n")
 			assert.Contains(t, first, tt.error)
@@ -42,17 +44,17 @@ func TestBadCommandLines(t *testing.T) {
 
 			// A suggestion could contain any mistake that the check does not see.
 			if !slices.Contains(foundByTheRun, tt.name) {
-				err := cliWithoutNetworks(t).checkCommandLine(t.Context(), tt.args)
+				err := checkCommandLine(t.Context(), clitest.WithoutNetworks(t), tt.args)
 				require.Error(t, err)
 				assert.Contains(t, text.Printable(err.Error()), tt.error)
 			}
 
 			code, stdout, stderr = execute(t, append([]string{"-o", "json"}, tt.args...)...)
-			assert.Equal(t, exitUsage, code)
+			assert.Equal(t, exit.Usage, code)
 			assert.Empty(t, stdout)
-			var d errorReport
+			var d exit.Report
 			require.NoError(t, json.Unmarshal([]byte(stderr), &d), stderr)
-			assert.Equal(t, exitUsage, d.Code)
+			assert.Equal(t, exit.Usage, d.Code)
 			assert.NotEmpty(t, d.Error)
 			assert.NotEmpty(t, d.Hint, "what next")
 		})
@@ -92,7 +94,7 @@ func TestDashHintOnlyWhereThereAreArguments(t *testing.T) {
 	for line, want := range map[string]bool{"advise --protocol dedup": false, "version -5": false,
 		"send-message 1 --xyzzy": true, "trace --xyzzy": true, "simulate --xyzzy": false, "plot -x": false} {
 		code, _, stderr := execute(t, strings.Fields(line)...)
-		assert.Equal(t, exitUsage, code, line)
+		assert.Equal(t, exit.Usage, code, line)
 		assert.Equal(t, want, strings.Contains(stderr, "put -- before"), stderr)
 	}
 }
@@ -323,7 +325,7 @@ func TestNoRefusedCommandIsSuggested(t *testing.T) {
 		"judge test --xyzzy":   "",
 	} {
 		code, _, stderr := execute(t, strings.Fields(line)...)
-		assert.Equal(t, exitUsage, code, line)
+		assert.Equal(t, exit.Usage, code, line)
 
 		suggested := ""
 		for hint := range strings.Lines(stderr) {

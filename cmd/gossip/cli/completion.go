@@ -4,14 +4,16 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
+	"gossip/cmd/gossip/internal/complete"
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster"
-	"gossip/internal/model/settings"
 )
 
 type completionResult struct {
@@ -24,7 +26,7 @@ func (r completionResult) WriteText(p text.Page) error {
 	return err
 }
 
-func newCompletionCommand(c *cli) *cobra.Command {
+func newCompletionCommand(c *running.Command) *cobra.Command {
 	var generate func(io.Writer) error
 	return &cobra.Command{
 		Use:   "completion {bash | zsh | fish | powershell}",
@@ -40,9 +42,9 @@ bash-completion. To enable it, run the line for your shell:
   powershell  gossip completion powershell | Out-String | Invoke-Expression
 
 [details]
-` + exitStatus(),
+` + exit.Status(),
 		Example: "  source <(gossip completion bash)",
-		Args:    wants("a shell: bash, zsh, fish or powershell"),
+		Args:    syntax.Wants("a shell: bash, zsh, fish or powershell"),
 		PreRunE: func(cmd *cobra.Command, args []string) (err error) {
 			generate, err = completionGenerator(cmd.Root(), args[0])
 			return err
@@ -52,9 +54,9 @@ bash-completion. To enable it, run the line for your shell:
 			if err := generate(&script); err != nil {
 				return fmt.Errorf("write the completion script: %w", err)
 			}
-			return c.print(completionResult{args[0], script.String()})
+			return c.Print(completionResult{args[0], script.String()})
 		},
-		ValidArgsFunction: completeByPosition(completeWords("bash", "zsh", "fish", "powershell")),
+		ValidArgsFunction: complete.ByPosition(complete.Words("bash", "zsh", "fish", "powershell")),
 	}
 }
 
@@ -76,79 +78,19 @@ func completionGenerator(root *cobra.Command, shell string) (func(io.Writer) err
 	return generate, nil
 }
 
-// A completer returns the words that the shell offers at one position of the command line. It runs while the user
-// types, so it reports no errors: after a failure it offers nothing.
-type completer = func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective)
-
-// completeWords offers fixed words.
-func completeWords(words ...string) completer {
-	return cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
-}
-
-// completeByPosition combines one completer for each argument, in order. It offers nothing for further arguments.
-func completeByPosition(each ...completer) completer {
-	return func(cmd *cobra.Command, args []string, word string) (
-		[]cobra.Completion, cobra.ShellCompDirective) {
-		if len(args) >= len(each) {
-			return nil, cobra.ShellCompDirectiveNoFileComp
-		}
-		return each[len(args)](cmd, args, word)
-	}
-}
-
-// completeFiles offers files with one of the endings, or all files if none is given.
-func completeFiles(endings ...string) completer {
-	if len(endings) == 0 {
-		return cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
-	}
-	return cobra.FixedCompletions(endings, cobra.ShellCompDirectiveFilterFileExt)
-}
-
-// registerCompletions sets the completers of flags, by the names of the flags. If a flag takes a list, its completer
-// needs to offer only one item.
-func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
-	for name, complete := range flags {
-		if takesList(cmd.Flags().Lookup(name)) {
-			complete = completeList(complete)
-		}
-		if err := cmd.RegisterFlagCompletionFunc(name, complete); err != nil {
-			panic("gossip: " + err.Error()) // the command has no such flag
-		}
-	}
-}
-
-// completeNetworks offers the networks that are running.
-func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
-	[]cobra.Completion, cobra.ShellCompDirective) {
-	var networks []cluster.Summary
-	if stateDir, err := c.findStateDir(); err == nil {
-		networks, _ = stateDir.Networks(cmd.Context())
+// writeBashCompletion writes cobra's script for bash, corrected for lists. That script escapes each offer with
+// printf %q, which turns a comma into "\,". An offer would then never match a list that the user has begun.
+func writeBashCompletion(w io.Writer, root *cobra.Command, withDescriptions bool) error {
+	var script strings.Builder
+	if err := root.GenBashCompletionV2(&script, withDescriptions); err != nil {
+		return err
 	}
 
-	var names []cobra.Completion
-	for _, network := range networks {
-		if network.Condition == cluster.Running || network.Condition == cluster.PartlyRunning {
-			names = append(names, network.Network)
-		}
-	}
-	return names, cobra.ShellCompDirectiveNoFileComp
-}
-
-// prepareCompletion does nothing unless the command line is a request from a completion script. Cobra parses the flags
-// of such a request twice, so a flag that collects a list would get each value twice, and refuse the duplicate.
-// prepareCompletion makes these flags ignore a repeated value. It also tells cobra which flags exclude each other.
-func prepareCompletion(root *cobra.Command, args []string) {
-	isRequest := len(args) > 0 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd)
-	if !isRequest {
-		return
-	}
-
-	declareExclusiveToCobra(root)
-	for _, cmd := range root.Commands() {
-		cmd.Flags().VisitAll(func(f *pflag.Flag) {
-			if setting, ok := f.Value.(*settings.Flag); ok && setting.IsList() {
-				f.Value = &distinctValue{Value: f.Value}
-			}
-		})
-	}
+	const afterMatching = `_handle_special_char "$cur" =`
+	withPlainCommas := strings.NewReplacer(
+		`[[ $comp == "$cur"* ]]`, `[[ ${comp//\\,/,} == "${cur//\\,/,}"* ]]`,
+		afterMatching, afterMatching+"\n"+`    COMPREPLY=("${COMPREPLY[@]//\\,/,}")`,
+	)
+	_, err := withPlainCommas.WriteString(w, script.String())
+	return err
 }

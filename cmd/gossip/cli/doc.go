@@ -2,24 +2,13 @@
 // gossip/protocol.
 package cli
 
-// Each command has its own file, or a few files whose names begin with the name of the command. A constructor declares
-// the arguments and flags; a run function calls the package that does the work, and prints the result. To add a
-// command, write such a file and add its name and constructor to the table in root.go.
+// The code of each command is in cmd/gossip/internal/commands, beginning with the package everyday. This package has
+// what concerns all commands:
 //
-// The commands share these files:
+//   - main.go runs a command line, and reports its error.
+//   - root.go has the table of commands.
+//   - aliases.go and rewrite.go accept the short and the convenient forms of a command line.
+//   - main_suggest.go corrects a wrong command line.
+//   - help.go and topics.go have gossip help and its topics.
 //
-//   - cli.go holds the global flags, and opens the network.
-//   - page.go prints results, notes and progress.
-//   - exit.go maps errors to exit codes.
-//   - usage_errors.go and main_suggest.go explain and correct a wrong command line.
-//   - aliases.go has the short names of commands and flags.
-//   - annotations.go records what a command declares about its command line.
-//   - completion.go completes words in the shell.
-//   - scenario_args.go reads the settings of a network.
-//   - graph_file.go draws or exports a network.
-//   - help.go and topics.go write the help.
-//
-// Start reading at main.go. The dependencies between the files have no cycles.
-//
-// Results go to stdout, everything else to stderr. A mistake on the command line is found before any network is
-// opened, and has the exit code 2.
+// Start reading at main.go. Here and in the packages of the commands, the dependencies between files have no cycles.

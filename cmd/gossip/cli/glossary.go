@@ -1,11 +1,16 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"github.com/spf13/cobra"
 
-func newGlossaryTopic(c *cli) *cobra.Command {
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
+)
+
+func newGlossaryTopic(c *running.Command) *cobra.Command {
 	text := "Terms used in the help, in results and in the manual:\n\n"
 	for _, t := range glossary() {
-		text += entry(t.name, t.meaning)
+		text += helppage.Entry(t.name, t.meaning)
 	}
 	return newTopic(c, "glossary", "Terms used in the help and in results", text, nil)
 }

@@ -4,15 +4,20 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/cmd/gossip/internal/complete"
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/suggest"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/measure"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
-
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 type helpResult struct {
@@ -42,27 +47,29 @@ type helpFlagResult struct {
 
 // setHelp installs the help: gossip help shows the full text, and --help a short form. With -o json, both print
 // everything.
-func setHelp(c *cli, root *cobra.Command) {
+func setHelp(c *running.Command, root *cobra.Command) {
 	help := newHelpCommand(c)
 	root.SetHelpCommand(help)
-	groupFlags(root, flagGroup{title: "Flags:"}) // one group with all flags; it is the default for the subcommands
+
+	// One group has all flags. It is the default for the subcommands.
+	helppage.GroupFlags(root, helppage.FlagGroup{Title: "Flags:"})
 
 	writeFullHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		// Find the introduction first, because reflow removes the marker at its end.
-		intro := introduction(cmd.Long)
-		cmd.Long = reflow(cmd.Long)
+		intro := helppage.Introduction(cmd.Long)
+		cmd.Long = helppage.Reflow(cmd.Long)
 
 		isHelpCommand := help.CalledAs() != "" // the user has typed gossip help, not --help
 		switch {
-		case c.wantsJSON():
-			_ = c.printJSON(newHelpResult(cmd))
+		case c.WantsJSON():
+			_ = c.PrintJSON(newHelpResult(cmd))
 		case isHelpCommand || !cmd.Runnable():
 			writeFullHelp(cmd, args)
 		case cmd.HasParent():
-			writeShortHelp(c.out, cmd, intro)
+			helppage.WriteShort(c.Out, cmd, intro)
 		default:
-			writeOverview(c.out, cmd)
+			helppage.WriteOverview(c.Out, cmd)
 		}
 	})
 }
@@ -112,7 +119,7 @@ func (r *helpResult) addFlags(set *pflag.FlagSet, shared bool) {
 }
 
 // newHelpCommand replaces cobra's own help, which does not fail on an unknown topic.
-func newHelpCommand(c *cli) *cobra.Command {
+func newHelpCommand(c *running.Command) *cobra.Command {
 	var show func() error
 	return &cobra.Command{
 		Use:   "help [command or topic]",
@@ -127,20 +134,20 @@ gossip help simulate-metrics.
 With -o json, the help of a command is an object with its usage, description, examples and flags. The topics
 exit-codes and simulate-metrics are arrays.
 
-` + exitStatus(),
+` + exit.Status(),
 		Example: "  gossip help start-network\n  gossip help rumor\n  gossip help simulate-metrics -o json",
 		PreRunE: func(cmd *cobra.Command, args []string) (err error) {
 			show, err = findHelp(c, cmd.Root(), args)
 			return err
 		},
 		RunE:              func(*cobra.Command, []string) error { return show() },
-		ValidArgsFunction: completeByPosition(completeHelp),
+		ValidArgsFunction: complete.ByPosition(completeHelp),
 	}
 }
 
 // findHelp returns the function that prints the help of a command or a topic, or else describes what has the name in
 // args.
-func findHelp(c *cli, root *cobra.Command, args []string) (show func() error, _ error) {
+func findHelp(c *running.Command, root *cobra.Command, args []string) (show func() error, _ error) {
 	if about, rest, err := root.Find(args); err == nil && len(rest) == 0 {
 		return about.Help, nil
 	}
@@ -168,7 +175,7 @@ func findHelp(c *cli, root *cobra.Command, args []string) (show func() error, _ 
 	}
 
 	if kind, err := topology.Lookup(name); err == nil {
-		return func() error { return c.print(newTopologyHelpResult(kind)) }, nil
+		return func() error { return c.Print(newTopologyHelpResult(kind)) }, nil
 	}
 	if suggest.KindOf(name) == suggest.Topology { // the name is a list of topologies
 		return findHelp(c, root, []string{"topologies"})
@@ -176,9 +183,9 @@ func findHelp(c *cli, root *cobra.Command, args []string) (show func() error, _ 
 
 	// Tables show the names of metrics in upper case.
 	if metric, ok := measure.LookupMetric(strings.ToLower(name)); ok {
-		return func() error { return c.print(metricHelpResult{metric}) }, nil
+		return func() error { return c.Print(metricHelpResult{metric}) }, nil
 	}
-	return nil, unknownCommand(root, name)
+	return nil, syntax.UnknownCommand(root, name)
 }
 
 // completeHelp offers the commands and topics that begin with word. If there are none, it offers such protocols,
@@ -197,9 +204,18 @@ func completeHelp(cmd *cobra.Command, args []string, word string) ([]cobra.Compl
 		return offers, cobra.ShellCompDirectiveNoFileComp
 	}
 
-	for _, complete := range []completer{completeProtocols, completeMemberships, completePresets} {
+	for _, complete := range []complete.Func{complete.Protocols, complete.Memberships, complete.Presets} {
 		others, _ := complete(cmd, args, word)
 		offers = append(offers, others...)
 	}
 	return slices.DeleteFunc(offers, isMismatch), cobra.ShellCompDirectiveNoFileComp
+}
+
+// commandTree returns a command and all commands below it.
+func commandTree(cmd *cobra.Command) []*cobra.Command {
+	all := []*cobra.Command{cmd}
+	for _, sub := range cmd.Commands() {
+		all = append(all, commandTree(sub)...)
+	}
+	return all
 }

@@ -5,15 +5,17 @@ import (
 	"errors"
 	"io"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
-	"gossip/internal/test/testenv"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/internal/test/testenv"
 )
 
 // groups lists the folders of internal, and the public packages, from the lowest layer up. A group may
@@ -83,9 +85,11 @@ func packages(t *testing.T) []listedPackage {
 	}
 }
 
+const harness = "gossip/cmd/gossip/internal/clitest"
+
 func TestGroupsImportOnlyLowerOnes(t *testing.T) {
 	t.Parallel()
-	allowed, page := make(map[string][]string), readProjectFile(t, "doc/dev/architecture.md")
+	allowed, page := make(map[string][]string), clitest.ReadProjectFile(t, "doc/dev/architecture.md")
 	for _, row := range groups() {
 		for lower := range strings.FieldsSeq(row[1]) {
 			assert.Contains(t, allowed, lower, "the row of %s comes too early", row[0])
@@ -98,8 +102,10 @@ func TestGroupsImportOnlyLowerOnes(t *testing.T) {
 		for _, imported := range p.Imports {
 			switch {
 			case !ours(imported):
+			case p.ImportPath == harness: // only tests import it
 			case group == "cmd" || group == "scripts":
 				assert.NotEqual(t, "test", groupOf(imported), p.ImportPath)
+				assert.NotEqual(t, harness, imported, p.ImportPath)
 			default:
 				assert.Contains(t, allowed[group], groupOf(imported), "%s must not import %s", p.ImportPath, imported)
 			}
@@ -113,7 +119,24 @@ func TestTheDocOfEachGroupNamesItsPackages(t *testing.T) {
 		group, name, isInside := strings.Cut(shortName(p.ImportPath), "/")
 		if isInside && strings.HasPrefix(p.ImportPath, "gossip/internal/") {
 			name, _, _ = strings.Cut(name, "/")
-			assert.Regexp(t, `(?m)^//\t`+name+`\b`, readProjectFile(t, "internal/"+group+"/doc.go"))
+			assert.Regexp(t, `(?m)^//\t`+name+`\b`, clitest.ReadProjectFile(t, "internal/"+group+"/doc.go"))
+		}
+	}
+}
+
+func TestOnlyTheTableImportsTheCommands(t *testing.T) {
+	t.Parallel()
+	const commands = "gossip/cmd/gossip/internal/commands"
+	doc := clitest.ReadProjectFile(t, "cmd/gossip/internal/commands/doc.go")
+
+	for _, p := range packages(t) {
+		if strings.HasPrefix(p.ImportPath, "gossip/cmd/gossip/internal/") && p.ImportPath != commands {
+			assert.Regexp(t, `(?m)^//\t`+filepath.Base(p.ImportPath)+`\b`, doc)
+		}
+		for _, imported := range p.Imports {
+			if strings.HasPrefix(imported, commands) {
+				assert.Equal(t, "gossip/cmd/gossip/cli", p.ImportPath, "it imports %s", imported)
+			}
 		}
 	}
 }

@@ -15,12 +15,24 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestFilesAreLayered checks that no two files of this folder use each other, directly or through others. So
-// readers can go from main.go down.
+// TestFilesAreLayered checks that no two files of a package use each other, directly or through others. So readers can
+// go from main.go or from the file of a command down.
 func TestFilesAreLayered(t *testing.T) {
 	t.Parallel()
+	require.Contains(t, usesOfFiles(t, ".")["main.go"], "root.go")
+
+	for _, p := range packages(t) {
+		dir, isBelowCmd := strings.CutPrefix(p.ImportPath, "gossip/cmd/gossip/")
+		if isBelowCmd && dir != "internal/suggest" && dir != "internal/cmdline" {
+			checkNoCycle(t, usesOfFiles(t, filepath.Join("..", dir)))
+		}
+	}
+}
+
+// usesOfFiles returns a map in which uses[a][b] is a name that file a of a folder takes from file b.
+func usesOfFiles(t *testing.T, dir string) map[string]map[string]string {
 	fset := token.NewFileSet()
-	paths, err := filepath.Glob("*.go")
+	paths, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	require.NoError(t, err)
 	var files []*ast.File
 	for _, path := range paths {
@@ -33,7 +45,7 @@ func TestFilesAreLayered(t *testing.T) {
 	info := &types.Info{Uses: make(map[*ast.Ident]types.Object)}
 	config := types.Config{Importer: noPackages{}, Error: func(error) {}} // other packages do not matter here
 	here, _ := config.Check("gossip/cmd/gossip", fset, files, info)
-	uses := make(map[string]map[string]string) // uses[a][b] is a name that file a takes from file b
+	uses := make(map[string]map[string]string)
 	for name, object := range info.Uses {
 		method, ok := object.(*types.Func)
 		if object.Pkg() != here || object.Parent() != here.Scope() &&
@@ -48,7 +60,10 @@ func TestFilesAreLayered(t *testing.T) {
 			uses[from][to] = object.Name()
 		}
 	}
-	require.Contains(t, uses["main.go"], "root.go")
+	return uses
+}
+
+func checkNoCycle(t *testing.T, uses map[string]map[string]string) {
 	done := make(map[string]bool)
 	var visit func(file string, above []string)
 	visit = func(file string, above []string) {

@@ -1,8 +1,12 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"github.com/spf13/cobra"
 
-func newLineProtocolTopic(c *cli) *cobra.Command {
+	"gossip/cmd/gossip/internal/running"
+)
+
+func newLineProtocolTopic(c *running.Command) *cobra.Command {
 	return newTopic(c, "line-protocol", "How to talk to a node with nc, telnet or a program", `
 Each node is a TCP server, by default on port 7000 plus its ID. Send it one line, and it replies with one line of JSON:
 

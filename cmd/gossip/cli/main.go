@@ -10,6 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -37,7 +40,7 @@ func (p Program) Main() {
 	if err != nil {
 		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
 		text.WriteError(os.Stderr, err.Error(), hint, text.NoWrap)
-		os.Exit(exitFailed)
+		os.Exit(exit.Failed)
 	}
 	if len(replaced) > 0 && !asksForJSON(os.Args[1:]) {
 		n := note.Newf("this program replaces the built-in %s", text.And(replaced))
@@ -47,76 +50,103 @@ func (p Program) Main() {
 
 	cobra.EnableCommandSorting = false // the help lists the commands in the order of the table in root.go
 	ctx, process := nodecmd.NewProcess()
-	code := runCommandLine(ctx, os.Args[1:], processStreams(process))
+	code := runCommandLine(ctx, os.Args[1:], running.ProcessStreams(process))
 	process.Exit(code)
 }
 
 // runCommandLine executes the command line and returns the exit code. Canceling ctx interrupts the command.
-func runCommandLine(ctx context.Context, args []string, s streams) int {
+func runCommandLine(ctx context.Context, args []string, s running.Streams) int {
 	if len(args) > 0 && args[0] == "--version" {
 		args = append([]string{"version"}, args[1:]...)
 	}
 
-	c := newCLI(s)
-	c.slicePool = slice.NewPool()
-	defer c.slicePool.Close()
+	c := running.New(s)
+	c.SlicePool = slice.NewPool()
+	defer c.SlicePool.Close()
 
-	cmd, err := c.prepare(args).ExecuteContextC(ctx)
-	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
+	cmd, err := prepare(c, args).ExecuteContextC(ctx)
+	if err != nil && !c.Parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line
 	}
 
-	c.warnOfPanic()
-	flushErr := c.flush()
+	warnOfPanic(c)
+	flushErr := c.Flush()
 	if err == nil {
 		err = flushErr
 	}
 
 	if err == nil {
-		return exitDone
+		return exit.Done
 	}
-	if s.process.IsDueToClosedPipe(err) { // such an error needs no message
-		return exitFailed
+	if s.Process.IsDueToClosedPipe(err) { // such an error needs no message
+		return exit.Failed
 	}
-	return c.reportError(ctx, cmd, err)
+	return reportError(ctx, c, cmd, err)
 }
 
 // reportError prints the error with which a command has ended, and returns the exit code.
-func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) int {
-	report := diagnose(err)
-	report.Hint = c.nameNetwork(report.Hint)
-	isInterrupted := ctx.Err() != nil && !isSettled(err)
+func reportError(ctx context.Context, c *running.Command, cmd *cobra.Command, err error) int {
+	report := exit.ReportOf(err)
+	report.Hint = c.NameNetwork(report.Hint)
+	isInterrupted := ctx.Err() != nil && !exit.IsSettled(err)
 	if isInterrupted {
-		report.Code = exitInterrupted
+		report.Code = exit.Interrupted
 	}
 
-	report.Hint = c.addSuggestion(ctx, err, report)
-	if report.Code == exitUsage && report.Hint == "" {
-		report.Hint = helpHint(cmd)
+	report.Hint = addSuggestion(ctx, c, err, report)
+	if report.Code == exit.Usage && report.Hint == "" {
+		report.Hint = helppage.Hint(cmd)
 	}
 
-	if c.wantsJSON() || (!c.parsed && asksForJSON(c.args)) {
-		report.printJSON(c.err)
+	if c.WantsJSON() || (!c.Parsed && asksForJSON(c.Args)) {
+		report.PrintJSON(c.Err)
 	} else {
-		report.printText(c.err, c.errWidth)
+		report.PrintText(c.Err, c.ErrWidth)
 	}
 	return report.Code
 }
 
 // warnOfPanic warns if a node has ended because a user's code has panicked. It does nothing unless the command has
 // opened the network.
-func (c *cli) warnOfPanic() {
-	if !c.hasOpened.Load() || !catalog.HasAdded() {
+func warnOfPanic(c *running.Command) {
+	if !c.HasOpened.Load() || !catalog.HasAdded() {
 		return
 	}
-	network, err := c.open()
+	network, err := c.Open()
 	if err != nil {
 		return
 	}
 
-	if err := network.ProtocolPanic(); err != nil && !c.wantsJSON() {
+	if err := network.ProtocolPanic(); err != nil && !c.WantsJSON() {
 		place, _, _ := strings.Cut(problem.HintOf(err), "\n") // the hint begins with the place of the panic
-		c.warn("%v", err)
-		c.inform("  %s", text.Printable(place))
+		c.Warn("%v", err)
+		c.Inform("  %s", text.Printable(place))
 	}
+}
+
+// asksForJSON reports whether a command line has -o json, in any of its spellings. Use it instead of WantsJSON when the
+// flags have not been parsed yet, or could not be parsed.
+func asksForJSON(args []string) bool {
+	for i, arg := range args {
+		format := ""
+		switch {
+		case arg == "--": // no flags follow
+			return false
+		case arg == "--json":
+			return true
+		case arg == "-o" || arg == "--output":
+			if i+1 < len(args) {
+				format = args[i+1]
+			}
+		case strings.HasPrefix(arg, "-o=") || strings.HasPrefix(arg, "--output="):
+			_, format, _ = strings.Cut(arg, "=")
+		case strings.HasPrefix(arg, "-o"):
+			format = strings.TrimPrefix(arg, "-o")
+		}
+
+		if strings.EqualFold(format, string(running.OutputJSON)) {
+			return true
+		}
+	}
+	return false
 }

@@ -14,7 +14,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/suggest"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 )
@@ -25,27 +28,27 @@ import (
 const suggestionTimeout = time.Minute
 
 // addSuggestion returns the hint of an error, with corrected command lines if there are any.
-func (c *cli) addSuggestion(ctx context.Context, err error, report errorReport) string {
-	isWrong := report.Code == exitUsage
-	lacksNetwork := report.Code == exitNotRunning && !c.hasOpened.Load()
-	isTaken := report.Code == exitBusy && strings.Contains(report.Hint, "--ports-origin 0")
+func addSuggestion(ctx context.Context, c *running.Command, err error, report exit.Report) string {
+	isWrong := report.Code == exit.Usage
+	lacksNetwork := report.Code == exit.NotRunning && !c.HasOpened.Load()
+	isTaken := report.Code == exit.Busy && strings.Contains(report.Hint, "--ports-origin 0")
 	isCorrectable := isWrong || lacksNetwork || isTaken
-	if !isCorrectable || !canRepeat(c.args) {
+	if !isCorrectable || !canRepeat(c.Args) {
 		return report.Hint
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, suggestionTimeout)
 	defer cancel()
-	program, release := c.program(ctx)
+	program, release := describeProgram(ctx, c)
 	defer release()
 
 	switch {
 	case lacksNetwork:
-		return c.addRunningNetworks(ctx, program.Parse(c.args), report.Hint)
+		return addRunningNetworks(ctx, c, program.Parse(c.Args), report.Hint)
 	case isTaken:
-		return c.suggestOtherStart(ctx, program.Parse(c.args)).AddTo(report.Hint)
+		return suggestOtherStart(ctx, c, program.Parse(c.Args)).AddTo(report.Hint)
 	}
-	return program.For(c.args, err).AddTo(report.Hint)
+	return program.For(c.Args, err).AddTo(report.Hint)
 }
 
 // canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
@@ -65,9 +68,9 @@ func canRepeat(args []string) bool {
 	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isReadOnce)
 }
 
-// program describes the commands to package suggest. Call release when the description is no longer needed.
-func (c *cli) program(ctx context.Context) (_ suggest.Program, release func()) {
-	root := newRootCommand(c.silentCopy(), allCommands())
+// describeProgram describes the commands to package suggest. Call release when the description is no longer needed.
+func describeProgram(ctx context.Context, c *running.Command) (_ suggest.Program, release func()) {
+	root := newRootCommand(silentCopy(c), allCommands())
 	root.InitDefaultHelpCmd()
 
 	// Suggestions use the completions of flags. A canceled context keeps those from asking any node.
@@ -86,28 +89,28 @@ func (c *cli) program(ctx context.Context) (_ suggest.Program, release func()) {
 
 	return suggest.Program{
 		Parse:         func(words []string) cmdline.Line { return cmdline.Parse(root, rewriteForParser(root, words)) },
-		Check:         func(words []string) error { return c.silentCopy().checkCommandLine(ctx, words) },
-		TakesTopology: takesTopology,
+		Check:         func(words []string) error { return checkCommandLine(ctx, silentCopy(c), words) },
+		TakesTopology: syntax.TakesTopology,
 	}, release
 }
 
-// silentCopy returns a cli with the same environment, which has no flags yet, reads nothing and prints nothing.
-func (c *cli) silentCopy() *cli {
-	return newCLI(streams{out: bufio.NewWriter(io.Discard), err: io.Discard, getenv: c.getenv})
+// silentCopy returns a command with the same environment, which has no flags yet, and neither reads nor prints.
+func silentCopy(c *running.Command) *running.Command {
+	return running.New(running.Streams{Out: bufio.NewWriter(io.Discard), Err: io.Discard, Getenv: c.Getenv})
 }
 
 // checkCommandLine returns the error with which a command line would be refused. It runs the PreRunE of the
 // command, which has no effects, and not its RunE.
-func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
+func checkCommandLine(ctx context.Context, c *running.Command, args []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 
-	root := c.prepare(args)
+	root := prepare(c, args)
 	root.InitDefaultHelpCmd()
 	for _, cmd := range commandTree(root)[1:] {
 		if !cmd.Runnable() {
-			cmd.Args = wants()
+			cmd.Args = syntax.Wants()
 		}
 		cmd.RunE = func(*cobra.Command, []string) error { return nil }
 	}
@@ -116,12 +119,12 @@ func (c *cli) checkCommandLine(ctx context.Context, args []string) error {
 
 // addRunningNetworks puts the command line for each running network before the hint about one that does not run. If
 // the user has named a network, only those with almost that name are meant.
-func (c *cli) addRunningNetworks(ctx context.Context, line cmdline.Line, hint string) string {
+func addRunningNetworks(ctx context.Context, c *running.Command, line cmdline.Line, hint string) string {
 	const maxNetworks = 3
 
 	var names, commands []string
-	for _, n := range c.networks(ctx) {
-		isMeant := n.Network != c.network && (!line.Has("network") || text.IsTypo(c.network, n.Network))
+	for _, n := range listNetworks(ctx, c) {
+		isMeant := n.Network != c.Network && (!line.Has("network") || text.IsTypo(c.Network, n.Network))
 		if n.Alive > 0 && isMeant && len(names) < maxNetworks {
 			names = append(names, n.Network)
 			commands = append(commands, line.WithFlag("network", n.Network).String())
@@ -132,23 +135,23 @@ func (c *cli) addRunningNetworks(ctx context.Context, line cmdline.Line, hint st
 		return hint
 	}
 	return fmt.Sprintf("for the running network %s:\n%s\nfor %s:\n%s",
-		text.Or(names), strings.Join(commands, "\n"), c.network, hint)
+		text.Or(names), strings.Join(commands, "\n"), c.Network, hint)
 }
 
 // suggestOtherStart repeats a start-network that has failed because its name or its ports are taken.
-func (c *cli) suggestOtherStart(ctx context.Context, line cmdline.Line) (found suggest.Suggestion) {
+func suggestOtherStart(ctx context.Context, c *running.Command, line cmdline.Line) (found suggest.Suggestion) {
 	if line.Cmd.Name() != "start-network" {
 		return found
 	}
 	line = line.WithFlag("ports-origin", "0")
 
-	isRunning := func(n cluster.Summary) bool { return n.Network == c.network && n.Alive > 0 }
-	if slices.ContainsFunc(c.networks(ctx), isRunning) {
+	isRunning := func(n cluster.Summary) bool { return n.Network == c.Network && n.Alive > 0 }
+	if slices.ContainsFunc(listNetworks(ctx, c), isRunning) {
 		if line.Has("resume") { // another name would not resume this network
 			return found
 		}
-		line = line.WithFlag("network", c.unusedName(ctx))
-		found.Reason = "stop it with gossip stop-network -N " + c.network + ", or start a second network:"
+		line = line.WithFlag("network", unusedName(ctx, c))
+		found.Reason = "stop it with gossip stop-network -N " + c.Network + ", or start a second network:"
 	}
 
 	found.Commands = []string{line.String()}
@@ -156,8 +159,8 @@ func (c *cli) suggestOtherStart(ctx context.Context, line cmdline.Line) (found s
 }
 
 // unusedName returns a name for another network.
-func (c *cli) unusedName(ctx context.Context) string {
-	networks := c.networks(ctx)
+func unusedName(ctx context.Context, c *running.Command) string {
+	networks := listNetworks(ctx, c)
 	for number := 2; ; number++ {
 		name := fmt.Sprintf("net%d", number)
 		if !slices.ContainsFunc(networks, func(n cluster.Summary) bool { return n.Network == name }) {
@@ -166,9 +169,9 @@ func (c *cli) unusedName(ctx context.Context) string {
 	}
 }
 
-// networks lists the networks for a hint. It returns none if they cannot be listed.
-func (c *cli) networks(ctx context.Context) []cluster.Summary {
-	stateDir, err := c.findStateDir()
+// listNetworks lists the networks for a hint. It returns none if they cannot be listed.
+func listNetworks(ctx context.Context, c *running.Command) []cluster.Summary {
+	stateDir, err := c.FindStateDir()
 	if err != nil {
 		return nil
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/test/testenv"
 )
 
@@ -21,8 +23,8 @@ func TestLongSuggestionsSurviveAnyWordsAndHaveNoEffects(t *testing.T) {
 		"ring grid file rumor swim crash partition all help x.svg x.csv | -> é"), "", " ", "a b")
 
 	state := filepath.Join(t.TempDir(), "state")
-	s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": state})
-	program, release := newCLI(s.streams).program(t.Context())
+	s := clitest.NewStreams(map[string]string{"GOSSIP_STATE_DIR": state})
+	program, release := describeProgram(t.Context(), running.New(s.Streams))
 	defer release()
 	rng := rand.New(rand.NewPCG(1, 2))
 	corrected := 0
@@ -40,7 +42,7 @@ func TestLongSuggestionsSurviveAnyWordsAndHaveNoEffects(t *testing.T) {
 	}
 
 	assert.Positive(t, corrected)
-	assert.Empty(t, s.stderr.String())
+	assert.Empty(t, s.Stderr.String())
 	assert.NoDirExists(t, state)
 	assert.NoFileExists(t, "x.svg")
 }

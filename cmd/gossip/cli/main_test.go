@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"os"
 	"path/filepath"
@@ -11,71 +10,44 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/measure"
-	"gossip/internal/test/testenv"
 )
 
-// stallTimeout is for the tests in which no node stalls.
-const stallTimeout = "10s"
+func TestMain(m *testing.M) { clitest.Main(m, runTestProgram, "lab", "observed") }
 
-func TestMain(m *testing.M) {
+// runTestProgram runs the program that the name of the test binary stands for.
+func runTestProgram() {
 	if filepath.Base(os.Args[0]) == "observed" {
 		observedLab().Main()
 	}
-	// With a command, the test binary acts as gossip, so that tests can spawn nodes.
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") {
-		Program{Protocols: labProtocols(), Memberships: labMemberships()}.Main()
-	}
-	cobra.EnableCommandSorting = false // as main does; parallel tests must not
-	if err := os.Setenv(statedir.StallVariable, stallTimeout); err != nil {
-		panic(err)
-	}
-	testscript.Main(withPrograms{m}, map[string]func(){
-		"gossip":   func() { Main() },
-		"lab":      func() { Main(labProtocols()...) },
-		"observed": func() { observedLab().Main() },
-	})
+	Program{Protocols: labProtocols(), Memberships: labMemberships()}.Main()
 }
 
-// withPrograms runs the tests so that they can call testenv.Program.
-type withPrograms struct{ tests *testing.M }
+func TestScripts(t *testing.T) { clitest.RunScripts(t) }
 
-func (w withPrograms) Run() int { return testenv.Run(w.tests) }
-
-// testStreams are streams that a test can read.
-type testStreams struct {
-	streams
-	stdout, stderr *bytes.Buffer
-}
-
-func newTestStreams(env map[string]string) testStreams {
-	var out, err bytes.Buffer
-	return testStreams{
-		streams: streams{out: bufio.NewWriter(&out), err: &err,
-			getenv: func(name string) string { return env[name] }},
-		stdout: &out, stderr: &err,
-	}
-}
+func TestLongScripts(t *testing.T) { clitest.RunLongScripts(t) }
 
 // execute runs a command line in this process, with an empty state directory.
 func execute(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	s := newTestStreams(map[string]string{"GOSSIP_STATE_DIR": filepath.Join(t.TempDir(), "state")})
-	code = runProgram(args, s.streams)
-	return code, s.stdout.String(), s.stderr.String()
+	s := clitest.NewStreams(map[string]string{"GOSSIP_STATE_DIR": filepath.Join(t.TempDir(), "state")})
+	code = runProgram(args, s.Streams)
+	return code, s.Stdout.String(), s.Stderr.String()
 }
 
 // TestEveryCommandExplainsItself checks the form of the help of all commands.
 func TestEveryCommandExplainsItself(t *testing.T) {
 	t.Parallel()
-	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root := newRootCommand(clitest.NewCommand(), commandGroups(nil))
 	for _, cmd := range root.Commands() {
 		t.Run(cmd.Name(), func(t *testing.T) {
 			assert.NotEmpty(t, cmd.Short)
@@ -92,7 +64,7 @@ func TestEveryCommandExplainsItself(t *testing.T) {
 func TestHelpDescribesEveryCommandAndTopic(t *testing.T) {
 	t.Parallel()
 	_, help, _ := execute(t, "help")
-	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root := newRootCommand(clitest.NewCommand(), commandGroups(nil))
 	root.InitDefaultHelpCmd()
 	for _, cmd := range root.Commands() {
 		if !cmd.Hidden {
@@ -112,11 +84,11 @@ func TestHelpDefinesEveryMetricOnce(t *testing.T) {
 // TestHelpFitsATerminal checks that nobody has to scroll sideways.
 func TestHelpFitsATerminal(t *testing.T) {
 	t.Parallel()
-	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root := newRootCommand(clitest.NewCommand(), commandGroups(nil))
 	for _, cmd := range commandTree(root) {
 		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
 		_, full, _ := execute(t, append([]string{"help"}, strings.Fields(cmd.CommandPath())[1:]...)...)
-		assert.NotContains(t, help+full, strings.TrimSpace(detailsMarker))
+		assert.NotContains(t, help+full, strings.TrimSpace(helppage.DetailsMarker))
 		for line := range strings.Lines(help + full) {
 			line = strings.TrimSuffix(line, "\n")
 			assert.LessOrEqual(t, utf8.RuneCountInString(line), text.Width, line)
@@ -129,7 +101,7 @@ func TestHelpFitsATerminal(t *testing.T) {
 func TestEachCommandIsBuiltAlone(t *testing.T) {
 	t.Parallel()
 	build := func(args ...string) []*cobra.Command {
-		return newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(args)).Commands()
+		return newRootCommand(clitest.NewCommand(), commandGroups(args)).Commands()
 	}
 	all := build()
 	for _, cmd := range all {
@@ -149,7 +121,7 @@ func TestHelpIsAResult(t *testing.T) {
 	for _, args := range [][]string{{}, {"--help"}, {"help"}, {"help", "list-nodes"}, {"list-nodes", "-h"},
 		{"help", "exit-codes"}} {
 		code, stdout, stderr := execute(t, args...)
-		assert.Equal(t, exitDone, code)
+		assert.Equal(t, exit.Done, code)
 		assert.NotEmpty(t, stdout)
 		assert.Empty(t, stderr)
 	}
@@ -164,21 +136,21 @@ func TestFullDisk(t *testing.T) {
 		return
 	}
 	defer full.Close()
-	s := newTestStreams(nil)
-	s.out = bufio.NewWriter(full)
-	assert.Equal(t, exitFailed, runProgram([]string{"version"}, s.streams))
-	assert.Contains(t, s.stderr.String(), "no space left")
+	s := clitest.NewStreams(nil)
+	s.Out = bufio.NewWriter(full)
+	assert.Equal(t, exit.Failed, runProgram([]string{"version"}, s.Streams))
+	assert.Contains(t, s.Stderr.String(), "no space left")
 
 	// If the network runs nevertheless, the error says so.
 	dir := t.TempDir()
-	s = newTestStreams(nil)
-	s.out = bufio.NewWriter(full)
-	assert.Equal(t, exitFailed, runProgram([]string{"start-network", "line", "-n", "1", "--ports-origin", "0",
-		"--state-dir", dir}, s.streams))
-	assert.Contains(t, s.stderr.String(), "the network is running")
-	assert.Contains(t, s.stderr.String(), "hint: gossip stop-network -N default")
+	s = clitest.NewStreams(nil)
+	s.Out = bufio.NewWriter(full)
+	assert.Equal(t, exit.Failed, runProgram([]string{"start-network", "line", "-n", "1", "--ports-origin", "0",
+		"--state-dir", dir}, s.Streams))
+	assert.Contains(t, s.Stderr.String(), "the network is running")
+	assert.Contains(t, s.Stderr.String(), "hint: gossip stop-network -N default")
 	code, stdout, stderr := execute(t, "stop-network", "--state-dir", dir)
-	assert.Equal(t, exitDone, code, stderr)
+	assert.Equal(t, exit.Done, code, stderr)
 	assert.Equal(t, "Gossip network stopped\n", stdout)
 }
 
@@ -186,7 +158,7 @@ func BenchmarkTree(b *testing.B) {
 	for name, args := range map[string][]string{"node": {"node"}, "all": nil} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				var _ *cobra.Command = newRootCommand(newCLI(newTestStreams(nil).streams),
+				var _ *cobra.Command = newRootCommand(clitest.NewCommand(),
 					commandGroups(args))
 			}
 		})
@@ -194,4 +166,22 @@ func BenchmarkTree(b *testing.B) {
 }
 
 // runProgram executes a command line in this process, without interruption.
-func runProgram(args []string, s streams) int { return runCommandLine(context.Background(), args, s) }
+func runProgram(args []string, s running.Streams) int {
+	return runCommandLine(context.Background(), args, s)
+}
+
+func TestAsksForJSON(t *testing.T) {
+	t.Parallel()
+	for _, args := range [][]string{
+		{"-o", "json"}, {"x", "-ojson"}, {"-o=json"}, {"--output", "json", "y"}, {"--output=json"},
+		{"-o", "text", "-o", "json"},
+	} {
+		assert.True(t, asksForJSON(args), args)
+	}
+	for _, args := range [][]string{
+		{}, {"-o"}, {"-o", "text"}, {"--output"}, {"--", "-o", "json"}, {"json"}, {"--output-json"},
+		{"-", "o"},
+	} {
+		assert.False(t, asksForJSON(args), args)
+	}
+}

@@ -9,6 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/text"
 	"gossip/internal/base/version"
 )
@@ -23,19 +27,19 @@ func (r genManResult) WriteText(p text.Page) error {
 }
 
 // newManCommand returns the hidden command behind `make man`.
-func newManCommand(c *cli) *cobra.Command {
+func newManCommand(c *running.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:     "gen-man DIR",
 		Short:   "Write the man pages into a directory",
-		Long:    "Write one man page for each command into a directory, which is created.\n\n" + exitStatus(),
+		Long:    "Write one man page for each command into a directory, which is created.\n\n" + exit.Status(),
 		Example: "  gossip gen-man man",
 		Hidden:  true,
-		Args:    wants("a directory"),
+		Args:    syntax.Wants("a directory"),
 		RunE:    func(cmd *cobra.Command, args []string) error { return runGenMan(c, cmd.Root(), args[0]) },
 	}
 }
 
-func runGenMan(c *cli, root *cobra.Command, dir string) error {
+func runGenMan(c *running.Command, root *cobra.Command, dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the directory of the man pages: %w", err)
 	}
@@ -54,13 +58,13 @@ func runGenMan(c *cli, root *cobra.Command, dir string) error {
 		result.Files = append(result.Files, file)
 	}
 
-	return c.print(result)
+	return c.Print(result)
 }
 
 // manPage returns the man page of a command: its help, with the headings as sections. cobra's own generator
 // reads the help as Markdown, and would join the lines of tables.
 func manPage(name string, cmd *cobra.Command) string {
-	text := reflow(cmd.Long)
+	text := helppage.Reflow(cmd.Long)
 	if cmd.Runnable() {
 		text += "\n" + cmd.UsageString()
 	}

@@ -10,13 +10,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/cmd/gossip/internal/exit"
 )
 
 func TestManPages(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "man")
 	code, stdout, stderr := execute(t, "gen-man", dir)
-	require.Equal(t, exitDone, code, stderr)
+	require.Equal(t, exit.Done, code, stderr)
 	names := strings.Fields(stdout)
 	assert.Contains(t, names, "gossip.1")
 	assert.Contains(t, names, "gossip-start-network.1")

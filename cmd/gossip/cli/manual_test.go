@@ -13,48 +13,28 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/internal/test/testenv"
 )
 
 // The tests in this file read the manual. Those that run its commands are in internal/test/e2e.
 
-func inProject(path string) string { return filepath.Join("..", "..", "..", path) }
-
-func readProjectFile(t *testing.T, path string) string {
-	content, err := os.ReadFile(inProject(path))
-	require.NoError(t, err)
-	return string(content)
-}
-
-// readDocs returns the README, the changelog and the pages of the manual, by their paths in the project.
-func readDocs(t *testing.T) map[string]string {
-	pages, err := filepath.Glob(inProject("doc/*/*.md"))
-	require.NoError(t, err)
-	paths := []string{"README.md", "CHANGELOG.md", "doc/README.md"}
-	for _, page := range pages {
-		paths = append(paths, strings.TrimPrefix(page, inProject("")+"/"))
-	}
-	docs := make(map[string]string)
-	for _, path := range paths {
-		docs[path] = readProjectFile(t, path)
-	}
-	return docs
-}
-
 func TestCIRunsTheCommandOfTheReadme(t *testing.T) {
 	t.Parallel()
-	firstScreen, rest, _ := strings.Cut(readProjectFile(t, "README.md"), "\n## ")
+	firstScreen, rest, _ := strings.Cut(clitest.ReadProjectFile(t, "README.md"), "\n## ")
 	commands := regexp.MustCompile(`(?m)^make \w+`).FindAllString(firstScreen, -1)
 	assert.Equal(t, []string{"make demo", "make test"}, commands)
 	assert.True(t, strings.HasPrefix(rest, "Install\n\n```sh\nmake install "), "installing comes next")
 
-	assert.Contains(t, strings.Split(readProjectFile(t, ".ci/run"), "\n"), "make ci")
-	assert.Regexp(t, `(?m)^ci:.* test `, readProjectFile(t, "Makefile"))
+	assert.Contains(t, strings.Split(clitest.ReadProjectFile(t, ".ci/run"), "\n"), "make ci")
+	assert.Regexp(t, `(?m)^ci:.* test `, clitest.ReadProjectFile(t, "Makefile"))
 }
 
 // make test runs the same tests as plain go test ./..., and only builds them differently.
 func TestMakeTestAddsOnlyBuildFlags(t *testing.T) {
 	t.Parallel()
-	makefile := readProjectFile(t, "Makefile")
+	makefile := clitest.ReadProjectFile(t, "Makefile")
 	assert.Subset(t, strings.Split(makefile, "\n"), []string{
 		"BUILD_FLAGS = -trimpath -gcflags=all=-dwarf=false -ldflags=-w -buildvcs=$(BUILDVCS)",
 		"RELEASE_ENV = CGO_ENABLED=0 GOFLAGS='$(shell $(GO) env GOFLAGS) $(BUILD_FLAGS)'",
@@ -70,16 +50,16 @@ func TestMakeTestAddsOnlyBuildFlags(t *testing.T) {
 // CI must notice a test that passes only with the build flags of make test.
 func TestCIAlsoRunsPlainGoTest(t *testing.T) {
 	t.Parallel()
-	assert.Contains(t, readProjectFile(t, ".ci/run"),
+	assert.Contains(t, clitest.ReadProjectFile(t, ".ci/run"),
 		`make test-processes TEST="go test -count=1 -exec '$PWD/.ci/as-plain-user'"`)
-	assert.Contains(t, readProjectFile(t, ".github/workflows/ci.yml"), "- run: go test ./...\n")
+	assert.Contains(t, clitest.ReadProjectFile(t, ".github/workflows/ci.yml"), "- run: go test ./...\n")
 }
 
 // TestManualLinks checks that every link has a target, that a link to a page shows its title, and that every page is
 // in an index: the guides in the README, and the others in doc/README.md.
 func TestManualLinks(t *testing.T) {
 	t.Parallel()
-	docs := readDocs(t)
+	docs := clitest.ReadDocs(t)
 	link := regexp.MustCompile(`\[([^\]]+)\]\(([\w./-]*)(?:#([\w-]+))?\)`)
 	for name, text := range docs {
 		for _, match := range link.FindAllStringSubmatch(text, -1) {
@@ -90,7 +70,7 @@ func TestManualLinks(t *testing.T) {
 			page, isPage := docs[target]
 			switch {
 			case !isPage:
-				assert.FileExists(t, inProject(target), name)
+				assert.FileExists(t, testenv.ProjectPath(target), name)
 				assert.Regexp(t, `^(doc|scripts/examples)/`, target, "%s links to a file that is not installed", name)
 			case anchor != "":
 				assert.Contains(t, anchors(page), anchor, "%s links to %s", name, target)
@@ -113,12 +93,12 @@ func TestManualLinks(t *testing.T) {
 // The help, the messages and the comments of the program name pages of the manual.
 func TestTheSourceNamesPagesThatExist(t *testing.T) {
 	t.Parallel()
-	docs := readDocs(t)
+	docs := clitest.ReadDocs(t)
 	pageName := regexp.MustCompile(`\bdoc/[\w/-]+\.md`)
 
 	var named []string
 	for _, dir := range []string{"cmd", "internal", "protocol", "topology"} {
-		err := filepath.WalkDir(inProject(dir), func(file string, _ fs.DirEntry, err error) error {
+		err := filepath.WalkDir(testenv.ProjectPath(dir), func(file string, _ fs.DirEntry, err error) error {
 			isSource := filepath.Ext(file) == ".go" && !strings.HasSuffix(file, "_test.go")
 			if err != nil || !isSource {
 				return err
@@ -138,11 +118,11 @@ func TestTheSourceNamesPagesThatExist(t *testing.T) {
 func TestTheArchitectureNamesFilesThatExist(t *testing.T) {
 	t.Parallel()
 	fullPath := regexp.MustCompile("`((?:cmd|internal|topology)/[\\w/]+\\.go)`")
-	files := fullPath.FindAllStringSubmatch(readProjectFile(t, "doc/dev/architecture.md"), -1)
+	files := fullPath.FindAllStringSubmatch(clitest.ReadProjectFile(t, "doc/dev/architecture.md"), -1)
 
 	require.NotEmpty(t, files)
 	for _, file := range files {
-		assert.FileExists(t, inProject(file[1]))
+		assert.FileExists(t, testenv.ProjectPath(file[1]))
 	}
 }
 
@@ -159,14 +139,14 @@ func anchors(page string) (all []string) {
 // no test can run.
 func TestManualNamesWhatExists(t *testing.T) {
 	t.Parallel()
-	makefile := readProjectFile(t, "Makefile")
+	makefile := clitest.ReadProjectFile(t, "Makefile")
 	commandLine := regexp.MustCompile("(?m)^gossip ([^ #|>&\n][^#|>&\n]*)|`gossip ([a-z][^`|]*)`")
-	for name, text := range readDocs(t) {
+	for name, text := range clitest.ReadDocs(t) {
 		text = strings.ReplaceAll(text, "\\\n", " ")
 		text = regexp.MustCompile("(?s)```console.*?```").ReplaceAllString(text, "")
 		for _, line := range commandLine.FindAllStringSubmatch(text, -1) {
-			words := shellWords(line[1] + line[2])
-			root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(words))
+			words := clitest.ShellWords(line[1] + line[2])
+			root := newRootCommand(clitest.NewCommand(), commandGroups(words))
 			root.InitDefaultHelpCmd()
 			cmd, args, err := root.Find(words)
 			require.NoError(t, err, "%s: %s", name, line[0])
@@ -177,11 +157,4 @@ func TestManualNamesWhatExists(t *testing.T) {
 			assert.Contains(t, makefile, "\n"+target[1]+":", name)
 		}
 	}
-}
-
-func shellWords(line string) (words []string) {
-	for _, word := range regexp.MustCompile(`"[^"]*"|'[^']*'|\S+`).FindAllString(line, -1) {
-		words = append(words, strings.Trim(word, `"'`))
-	}
-	return words
 }

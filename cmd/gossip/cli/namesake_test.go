@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/tidwall/gjson"
 
+	"gossip/cmd/gossip/internal/clitest"
 	"gossip/internal/model/flags"
 	"gossip/internal/test/testenv"
 	"gossip/protocol"
@@ -68,7 +69,7 @@ func namesakes() []string {
 		run runs_planned end living end_quiet coverage namesake_sum namesake_sum_mean param_messages
 		curve label low high time node message t hop sent_bytes estimate true_value datacenter with-hyphen`)
 
-	root := newRootCommand(newCLI(newTestStreams(nil).streams), commandGroups(nil))
+	root := newRootCommand(clitest.NewCommand(), commandGroups(nil))
 	for _, command := range []string{"simulate", "start-network"} {
 		cmd, _, _ := root.Find([]string{command})
 		cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, flags.ParamName(f.Name)) })

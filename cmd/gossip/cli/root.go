@@ -4,12 +4,24 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+
+	"gossip/cmd/gossip/internal/commands/change"
+	"gossip/cmd/gossip/internal/commands/everyday"
+	"gossip/cmd/gossip/internal/commands/faults"
+	"gossip/cmd/gossip/internal/commands/inspect"
+	"gossip/cmd/gossip/internal/commands/judging"
+	"gossip/cmd/gossip/internal/commands/standalone"
+	"gossip/cmd/gossip/internal/commands/state"
+	"gossip/cmd/gossip/internal/commands/study"
+	"gossip/cmd/gossip/internal/complete"
+	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
 )
 
 // command is a row of the table of commands.
 type command struct {
 	name      string
-	construct func(*cli) *cobra.Command
+	construct func(*running.Command) *cobra.Command
 }
 
 // commandGroup is a heading of the help with its commands.
@@ -22,72 +34,72 @@ type commandGroup struct {
 func allCommands() []commandGroup {
 	return []commandGroup{
 		{"start", "Everyday Commands:", []command{
-			{"start-network", newStartNetworkCommand},
-			{"send-message", newSendMessageCommand},
-			{"get-messages", newGetMessagesCommand},
-			{"list-peers", newListPeersCommand},
-			{"remove-node", newRemoveNodeCommand},
-			{"stop-network", newStopNetworkCommand},
+			{"start-network", everyday.NewStartNetwork},
+			{"send-message", everyday.NewSendMessage},
+			{"get-messages", everyday.NewGetMessages},
+			{"list-peers", everyday.NewListPeers},
+			{"remove-node", everyday.NewRemoveNode},
+			{"stop-network", everyday.NewStopNetwork},
 		}},
 		{"next", "Next Steps:", []command{
-			{"trace", newTraceCommand},
-			{"plot", newPlotCommand},
-			{"ui", newUICommand},
-			{"fault", newFaultCommand},
-			{"simulate", withoutNetwork(newSimulateCommand)},
-			{"judge", withoutNetwork(newJudgeCommand)},
+			{"trace", inspect.NewTrace},
+			{"plot", inspect.NewPlot},
+			{"ui", inspect.NewUI},
+			{"fault", faults.NewFault},
+			{"simulate", withoutNetwork(study.NewSimulate)},
+			{"judge", withoutNetwork(judging.NewJudge)},
 		}},
 		{"look", "Inspect a Network:", []command{
-			{"watch", newWatchCommand},
-			{"list-nodes", newListNodesCommand},
-			{"list-members", newListMembersCommand},
-			{"list-topics", newListTopicsCommand},
-			{"sample-peers", newSamplePeersCommand},
-			{"locate", newLocateCommand},
-			{"list-networks", newListNetworksCommand},
-			{"logs", newLogsCommand},
-			{"metrics", newMetricsCommand},
+			{"watch", inspect.NewWatch},
+			{"list-nodes", inspect.NewListNodes},
+			{"list-members", inspect.NewListMembers},
+			{"list-topics", inspect.NewListTopics},
+			{"sample-peers", inspect.NewSamplePeers},
+			{"locate", inspect.NewLocate},
+			{"list-networks", inspect.NewListNetworks},
+			{"logs", inspect.NewLogs},
+			{"metrics", inspect.NewMetrics},
 		}},
 		{"change", "Change a Network:", []command{
-			{"add-node", newAddNodeCommand},
-			{"restart-node", newRestartNodeCommand},
-			{"connect", newConnectCommand},
-			{"disconnect", newDisconnectCommand},
-			{"subscribe", newSubscribeCommand},
-			{"unsubscribe", newUnsubscribeCommand},
-			{"set-tag", newSetTagCommand},
-			{"remove-tag", newRemoveTagCommand},
-			{"restructure-network", newRestructureNetworkCommand},
-			{"faults", newFaultsCommand},
-			{"heal", newHealCommand},
+			{"add-node", change.NewAddNode},
+			{"restart-node", change.NewRestartNode},
+			{"connect", change.NewConnect},
+			{"disconnect", change.NewDisconnect},
+			{"subscribe", change.NewSubscribe},
+			{"unsubscribe", change.NewUnsubscribe},
+			{"set-tag", change.NewSetTag},
+			{"remove-tag", change.NewRemoveTag},
+			{"restructure-network", change.NewRestructureNetwork},
+			{"faults", faults.NewFaults},
+			{"heal", faults.NewHeal},
 		}},
 		{"state", "Shared State:", []command{
-			{"set", newSetCommand},
-			{"get", newGetCommand},
-			{"delete", newDeleteCommand},
-			{"add", newAddCommand},
-			{"add-element", newAddElementCommand},
-			{"remove-element", newRemoveElementCommand},
-			{"set-input", newSetInputCommand},
+			{"set", state.NewSet},
+			{"get", state.NewGet},
+			{"delete", state.NewDelete},
+			{"add", state.NewAdd},
+			{"add-element", state.NewAddElement},
+			{"remove-element", state.NewRemoveElement},
+			{"set-input", state.NewSetInput},
 		}},
 		{"measure", "Study and Measure:", []command{
-			{"describe-topology", withoutNetwork(newDescribeTopologyCommand)},
-			{"describe-protocol", withoutNetwork(newDescribeProtocolCommand)},
-			{"describe-membership", withoutNetwork(newDescribeMembershipCommand)},
-			{"presets", withoutNetwork(newPresetsCommand)},
-			{"diagnose", withoutNetwork(newDiagnoseCommand)},
-			{"advise", withoutNetwork(newAdviseCommand)},
-			{"run", withoutNetwork(newRunCommand)},
-			{"replay", newReplayCommand},
-			{"reproduce", withoutNetwork(newReproduceCommand)},
-			{"compare", withoutNetwork(newCompareCommand)},
-			{"bench", newBenchCommand},
+			{"describe-topology", withoutNetwork(study.NewDescribeTopology)},
+			{"describe-protocol", withoutNetwork(study.NewDescribeProtocol)},
+			{"describe-membership", withoutNetwork(study.NewDescribeMembership)},
+			{"presets", withoutNetwork(study.NewPresets)},
+			{"diagnose", withoutNetwork(study.NewDiagnose)},
+			{"advise", withoutNetwork(study.NewAdvise)},
+			{"run", withoutNetwork(study.NewRun)},
+			{"replay", study.NewReplay},
+			{"reproduce", withoutNetwork(study.NewReproduce)},
+			{"compare", withoutNetwork(study.NewCompare)},
+			{"bench", study.NewBench},
 		}},
 		{"program", "Other Commands:", []command{
-			{"node", newNodeCommand},
-			{"create-keys", withoutNetwork(newCreateKeysCommand)},
-			{"slice", newSliceCommand},
-			{"maelstrom", withoutNetwork(newMaelstromCommand)},
+			{"node", standalone.NewNode},
+			{"create-keys", withoutNetwork(standalone.NewCreateKeys)},
+			{"slice", standalone.NewSlice},
+			{"maelstrom", withoutNetwork(judging.NewMaelstrom)},
 			{"version", withoutNetwork(newVersionCommand)},
 			{"completion", withoutNetwork(newCompletionCommand)},
 			{"gen-man", newManCommand},
@@ -104,11 +116,11 @@ func allCommands() []commandGroup {
 	}
 }
 
-// withoutNetwork marks a command that does not act on a named network, so that -N and --state-dir have no effect.
-func withoutNetwork(construct func(*cli) *cobra.Command) func(*cli) *cobra.Command {
-	return func(c *cli) *cobra.Command {
+// withoutNetwork makes a constructor call syntax.MarkNoNetwork.
+func withoutNetwork(construct func(*running.Command) *cobra.Command) func(*running.Command) *cobra.Command {
+	return func(c *running.Command) *cobra.Command {
 		cmd := construct(c)
-		annotate(cmd, noNetworkAnnotation, "true")
+		syntax.MarkNoNetwork(cmd)
 		return cmd
 	}
 }
@@ -139,7 +151,7 @@ func commandGroups(args []string) []commandGroup {
 }
 
 // newRootCommand builds the command tree.
-func newRootCommand(c *cli, groups []commandGroup) *cobra.Command {
+func newRootCommand(c *running.Command, groups []commandGroup) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "gossip",
 		Short: "A laboratory for gossip networks",
@@ -154,18 +166,18 @@ of nodes.`,
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
-		PersistentPreRunE: c.begin,
+		PersistentPreRunE: c.Begin,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return unknownCommand(cmd, args[0])
+				return syntax.UnknownCommand(cmd, args[0])
 			}
 			return cmd.Help()
 		},
 	}
 
-	root.SetOut(c.out)
-	root.SetErr(c.err)
-	root.SetFlagErrorFunc(flagError)
+	root.SetOut(c.Out)
+	root.SetErr(c.Err)
+	root.SetFlagErrorFunc(syntax.FlagError)
 	setHelp(c, root)
 	root.SetHelpCommandGroupID(groups[len(groups)-1].id)
 
@@ -180,17 +192,17 @@ of nodes.`,
 	// Declaring an --output flag sets c.output to that flag's default, such as tree for trace. The global flags are
 	// declared last, so that c.output starts as text whichever commands were built.
 	root.PersistentFlags().SortFlags = false
-	c.addFlags(root.PersistentFlags())
-	registerCompletions(root, map[string]completer{
-		"network":   c.completeNetworks,
-		"state-dir": completeFiles(),
-		"output":    completeWords("text", "json"),
+	c.AddFlags(root.PersistentFlags())
+	complete.Register(root, map[string]complete.Func{
+		"network":   complete.Networks(c),
+		"state-dir": complete.Files(),
+		"output":    complete.Words("text", "json"),
 	})
 	return root
 }
 
 // addGroup builds the commands of a group, and adds them to root.
-func addGroup(c *cli, root *cobra.Command, group commandGroup) {
+func addGroup(c *running.Command, root *cobra.Command, group commandGroup) {
 	root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
 	for _, row := range group.commands {
 		cmd := row.construct(c)
@@ -206,12 +218,12 @@ func addGroup(c *cli, root *cobra.Command, group commandGroup) {
 }
 
 // prepare returns the command tree, ready to execute a command line.
-func (c *cli) prepare(args []string) *cobra.Command {
+func prepare(c *running.Command, args []string) *cobra.Command {
 	root := newRootCommand(c, commandGroups(args))
-	prepareCompletion(root, args)
+	complete.Prepare(root, args)
 
-	c.args = rewriteForParser(root, args)
-	root.SetArgs(allowNegative(root, c.args))
+	c.Args = rewriteForParser(root, args)
+	root.SetArgs(allowNegative(root, c.Args))
 	return root
 }
 

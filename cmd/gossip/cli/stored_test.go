@@ -16,8 +16,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/cmd/gossip/internal/exit"
 	"gossip/internal/cluster/record"
-	"gossip/internal/test/testenv"
 )
 
 // storedDir has files that released versions wrote. Its README describes them.
@@ -34,22 +35,9 @@ func readStored(t *testing.T, path string) string {
 func succeed(t *testing.T, args ...string) string {
 	t.Helper()
 	code, stdout, stderr := execute(t, args...)
-	require.Equal(t, exitDone, code, "%s: %s", args, stderr)
+	require.Equal(t, exit.Done, code, "%s: %s", args, stderr)
 	assert.NotContains(t, stderr, "warning", args)
 	return stdout
-}
-
-func decode(t *testing.T, text string) (v any) {
-	t.Helper()
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber() // times have 19 digits
-	require.NoError(t, decoder.Decode(&v))
-	return v
-}
-
-func field(t *testing.T, text, path string) string {
-	t.Helper()
-	return testenv.LookUp(decode(t, text), strings.Split(path, "."))
 }
 
 // assertKeeps checks that a JSON value has all that an older one had. Objects may have gained fields.
@@ -105,7 +93,7 @@ func storedNetwork(t *testing.T, fixture string, oldAndNew ...string) (run func(
 	require.NoError(t, json.Unmarshal([]byte(text), &state))
 	rewritten, err := json.Marshal(state)
 	require.NoError(t, err)
-	assertKeeps(t, decode(t, text), decode(t, string(rewritten)), "state")
+	assertKeeps(t, clitest.Decode(t, text), clitest.Decode(t, string(rewritten)), "state")
 
 	t.Cleanup(func() { succeed(t, "stop-network", "--all", "--state-dir", home) })
 	return func(line string) string {
@@ -127,21 +115,22 @@ func TestStoredState4AndJournal1(t *testing.T) {
 	run, dir := storedNetwork(t, "state-4")
 	run("start-network --resume --ports-origin 0")
 	code, nodes, stderr := execute(t, "list-nodes", "-o", "json", "-N", "stored", "--state-dir", filepath.Dir(dir))
-	require.Equal(t, exitDone, code, stderr)
+	require.Equal(t, exit.Done, code, stderr)
 	assert.Equal(t, "warning: the network is now split into 3 components:\n  1, 2\n  3\n  4\n", stderr)
 	for path, want := range map[string]string{
 		"protocol": "hybrid", "params.fanout": "2", "faults.*.fault": "latency 1ms",
 		"nodes.*.peers": "[2],[1],[],[]", "nodes.*.messages": "3,3,3,3",
 	} {
-		assert.Equal(t, want, field(t, nodes, path), path)
+		assert.Equal(t, want, clitest.Field(t, nodes, path), path)
 	}
 	for _, node := range []string{"3", "4"} {
 		for name, line := range map[string]string{"messages": "get-messages ", "keys": "get --node "} {
 			expected := readStored(t, "state-4/expected/"+name+"-"+node+".json")
-			assertKeeps(t, decode(t, expected), decode(t, run(line+node+" -o json")), name+" of node "+node)
+			assertKeeps(t, clitest.Decode(t, expected), clitest.Decode(t, run(line+node+" -o json")),
+				name+" of node "+node)
 		}
 	}
-	assert.Equal(t, "1,2", field(t, run("list-members 1 --tag role=cache -o json"), "members.*.id"))
+	assert.Equal(t, "1,2", clitest.Field(t, run("list-members 1 --tag role=cache -o json"), "members.*.id"))
 	run("add visits 100 --node 1")
 	assert.Equal(t, "112\n", run("get visits --node 1"))
 }
@@ -156,11 +145,11 @@ func TestResumeComparesWhatAStoredStateHas(t *testing.T) {
 	}
 
 	code, stderr := resume("--protocol dedup")
-	assert.Equal(t, exitUsage, code)
+	assert.Equal(t, exit.Usage, code)
 	assert.Contains(t, stderr, "started with --protocol hybrid")
 
 	code, stderr = resume("--protocol hybrid --param fanout=2 --latency 1ms --tag 1..2:role=cache --store-limit 1GiB")
-	assert.Equal(t, exitDone, code)
+	assert.Equal(t, exit.Done, code)
 	assert.Contains(t, stderr, "did not record whether it was started with --tag 1..2:role=cache\n")
 }
 
@@ -173,10 +162,10 @@ func TestDamageInJournal1CostsOneRecord(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(damaged), 0o600))
 	code, _, stderr := execute(t, "start-network", "--resume", "--ports-origin", "0", "-N", "stored",
 		"--state-dir", filepath.Dir(dir))
-	require.Equal(t, exitDone, code, stderr)
+	require.Equal(t, exit.Done, code, stderr)
 	assert.Contains(t, stderr, "is kept as "+filepath.Join(dir, name)+".damaged-1")
 	expected := readStored(t, "state-4/expected/keys-3.json")
-	assertKeeps(t, decode(t, expected), decode(t, run("get --node 3 -o json")), "keys")
+	assertKeeps(t, clitest.Decode(t, expected), clitest.Decode(t, run("get --node 3 -o json")), "keys")
 }
 
 func TestStoredJournal2(t *testing.T) {
@@ -184,8 +173,8 @@ func TestStoredJournal2(t *testing.T) {
 	run, _ := storedNetwork(t, "journal-2")
 	run("start-network --resume --ports-origin 0")
 	for _, node := range []string{"1", "2"} {
-		assert.Equal(t, "hello", field(t, run("get-messages "+node+" -o json"), "messages.*.text"))
-		assert.Equal(t, "color,hits,team", field(t, run("get -o json --node "+node), "values.*.key"))
+		assert.Equal(t, "hello", clitest.Field(t, run("get-messages "+node+" -o json"), "messages.*.text"))
+		assert.Equal(t, "color,hits,team", clitest.Field(t, run("get -o json --node "+node), "values.*.key"))
 		assert.Equal(t, "yellow\n1\nann\n",
 			run("get color --node "+node)+run("get hits --node "+node)+run("get team --node "+node))
 	}
@@ -195,10 +184,10 @@ func TestStoredState6AndJournal3(t *testing.T) {
 	t.Parallel()
 	run, _ := storedNetwork(t, "state-6")
 	run("start-network --resume --ports-origin 0")
-	assert.Equal(t, "block 7", field(t, run("get-messages 2 --topic blocks -o json"), "messages.*.text"))
+	assert.Equal(t, "block 7", clitest.Field(t, run("get-messages 2 --topic blocks -o json"), "messages.*.text"))
 	nodes := run("list-nodes -o json")
-	assert.Equal(t, "2,2,1", field(t, nodes, "nodes.*.messages"))
-	assert.Equal(t, "blocks", field(t, nodes, "nodes.1.topics.0"))
+	assert.Equal(t, "2,2,1", clitest.Field(t, nodes, "nodes.*.messages"))
+	assert.Equal(t, "blocks", clitest.Field(t, nodes, "nodes.1.topics.0"))
 }
 
 func TestStoredJournal4(t *testing.T) {
@@ -206,15 +195,15 @@ func TestStoredJournal4(t *testing.T) {
 	run, _ := storedNetwork(t, "journal-4")
 	run("start-network --resume --ports-origin 0")
 	messages := run("get-messages 2 -o json")
-	assert.Equal(t, "fire,calm", field(t, messages, "messages.*.text"))
-	assert.Equal(t, "true", field(t, messages, "messages.0.urgent"))
+	assert.Equal(t, "fire,calm", clitest.Field(t, messages, "messages.*.text"))
+	assert.Equal(t, "true", clitest.Field(t, messages, "messages.0.urgent"))
 }
 
 func TestStoredDataset1(t *testing.T) {
 	t.Parallel()
 	run, _ := storedNetwork(t, "dataset-1")
 	run("start-network --resume --ports-origin 0")
-	assert.Regexp(t, `^(0|0\.5|1),(0|0\.5|1)$`, field(t, run("list-nodes -o json"), "nodes.*.test_error"),
+	assert.Regexp(t, `^(0|0\.5|1),(0|0\.5|1)$`, clitest.Field(t, run("list-nodes -o json"), "nodes.*.test_error"),
 		"the data has two test rows")
 }
 
@@ -223,10 +212,10 @@ func TestStoredState5(t *testing.T) {
 	run, dir := storedNetwork(t, "state-5", "192.0.2.1", "127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "key"), []byte(rand.Text()+rand.Text()), 0o600))
 	run("start-network --resume --ports-origin 0")
-	assert.Equal(t, "over TLS", field(t, run("get-messages 2 -o json"), "messages.*.text"))
+	assert.Equal(t, "over TLS", clitest.Field(t, run("get-messages 2 -o json"), "messages.*.text"))
 	run("send-message 2 again --wait")
 
-	conn, err := net.Dial("tcp", field(t, run("list-nodes -o json"), "nodes.0.addr"))
+	conn, err := net.Dial("tcp", clitest.Field(t, run("list-nodes -o json"), "nodes.0.addr"))
 	require.NoError(t, err)
 	defer conn.Close()
 	fmt.Fprintln(conn, "/PEERS:")
@@ -239,7 +228,7 @@ func TestStoredTraces(t *testing.T) {
 	for _, name := range []string{"trace-2/plumtree.jsonl", "trace-2/rounds.jsonl", "trace-3/join.jsonl"} {
 		lines := func(text string) (records []any) {
 			for line := range strings.Lines(text) {
-				records = append(records, decode(t, line))
+				records = append(records, clitest.Decode(t, line))
 			}
 			return records
 		}
@@ -265,7 +254,7 @@ func TestStoredScenarios(t *testing.T) {
 		path := filepath.Join(storedDir, "scenarios", commit+".toml")
 		assertKeepsColumns(t, readStored(t, "scenarios/"+commit+".csv"),
 			succeed(t, "simulate", "--scenario", path, "-o", "csv"))
-		assert.Equal(t, seed, field(t, succeed(t, "simulate", "--scenario", path, "-o", "json"), "seed"))
+		assert.Equal(t, seed, clitest.Field(t, succeed(t, "simulate", "--scenario", path, "-o", "json"), "seed"))
 	}
 }
 
@@ -280,9 +269,9 @@ func TestStoredResultsRepeat(t *testing.T) {
 		stored := readStored(t, "repeat/"+file)
 		again := succeed(t, "simulate", "--scenario", filepath.Join(storedDir, "repeat", file), "-o", "json")
 		for _, path := range []string{"points.*.params.k", "inputs.*.sha256", "faults"} {
-			assert.Equal(t, field(t, stored, path), field(t, again, path), path)
+			assert.Equal(t, clitest.Field(t, stored, path), clitest.Field(t, again, path), path)
 		}
-		assert.Equal(t, cmp.Or(corrected, field(t, stored, means)), field(t, again, means), file)
+		assert.Equal(t, cmp.Or(corrected, clitest.Field(t, stored, means)), clitest.Field(t, again, means), file)
 	}
 }
 
@@ -297,8 +286,8 @@ func TestAPartKeepsItsCountOfRepairs(t *testing.T) {
 	t.Parallel()
 	part := succeed(t, "simulate", "line", "-n=3", "--messages=2", "--runs=1", "--seed=1",
 		"--fault=crash 3 at 1s for 1s", "--shard=1/1")
-	assert.Equal(t, "2", field(t, part, "runs.*.repairs"))
-	assert.Equal(t, "2", field(t, readStored(t, "sweep-rows/part.json"), "runs.*.repairs"))
+	assert.Equal(t, "2", clitest.Field(t, part, "runs.*.repairs"))
+	assert.Equal(t, "2", clitest.Field(t, readStored(t, "sweep-rows/part.json"), "runs.*.repairs"))
 }
 
 func TestStoredGraphs(t *testing.T) {
@@ -311,19 +300,20 @@ func TestStoredGraphs(t *testing.T) {
 		started := succeed(t, "start-network", "file", filepath.Join(storedDir, "graphs", commit+".json"),
 			"--ports-origin", "0", "--state-dir", home, "-o", "json")
 		succeed(t, "stop-network", "--state-dir", home)
-		assert.Equal(t, peers, field(t, started, "nodes.*.peers"), commit)
+		assert.Equal(t, peers, clitest.Field(t, started, "nodes.*.peers"), commit)
 	}
 }
 
 func TestStoredState7(t *testing.T) {
 	t.Parallel()
 	run, dir := storedNetwork(t, "state-7")
-	assert.Equal(t, "25%", field(t, run("start-network --resume --ports-origin 0 -o json"), "scenario.duplicate"))
-	assert.Equal(t, "hello", field(t, run("get-messages 2 -o json"), "messages.*.text"))
+	resumed := run("start-network --resume --ports-origin 0 -o json")
+	assert.Equal(t, "25%", clitest.Field(t, resumed, "scenario.duplicate"))
+	assert.Equal(t, "hello", clitest.Field(t, run("get-messages 2 -o json"), "messages.*.text"))
 	run("heal duplicate")
 	state, err := os.ReadFile(filepath.Join(dir, "network.json"))
 	require.NoError(t, err)
-	assert.Equal(t, "6", field(t, string(state), "format"), "earlier releases can open it again")
+	assert.Equal(t, "6", clitest.Field(t, string(state), "format"), "earlier releases can open it again")
 }
 
 // The state file has a line without subscriptions. Only the nodes' own files have the clients' changes.
@@ -331,7 +321,7 @@ func TestStoredPeersAndSubscriptions1(t *testing.T) {
 	t.Parallel()
 	run, _ := storedNetwork(t, "saved-1")
 	run("start-network --resume --ports-origin 0")
-	assert.Equal(t, "[3],[3],[1,2]", field(t, run("list-nodes -o json"), "nodes.*.peers"))
-	assert.Equal(t, "[2]", field(t, run("list-topics -o json"), "topics.*.subscribers"))
-	assert.Equal(t, "hello", field(t, run("get-messages 2 -o json"), "messages.*.text"))
+	assert.Equal(t, "[3],[3],[1,2]", clitest.Field(t, run("list-nodes -o json"), "nodes.*.peers"))
+	assert.Equal(t, "[2]", clitest.Field(t, run("list-topics -o json"), "topics.*.subscribers"))
+	assert.Equal(t, "hello", clitest.Field(t, run("get-messages 2 -o json"), "messages.*.text"))
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/measure"
@@ -35,7 +37,7 @@ For failure detection, see detect_first, detect_dead, detect_last, false_positiv
 with a membership other than static". With -o json, this help also gives the source of each definition.
 `
 
-func newMetricsTopic(c *cli) *cobra.Command {
+func newMetricsTopic(c *running.Command) *cobra.Command {
 	metrics := measure.Metrics()
 	var pooled []string
 	for _, m := range metrics {
@@ -73,7 +75,7 @@ func observerHelp(observer gossip.ObserverInfo) string {
 		help += "\nIts parameters, for --param:\n\n"
 	}
 	for _, p := range observer.Params {
-		help += entry(p.Name, fmt.Sprintf("%s; %s (default %s)", p.Doc, p.Bounds(), p.Default))
+		help += helppage.Entry(p.Name, fmt.Sprintf("%s; %s (default %s)", p.Doc, p.Bounds(), p.Default))
 	}
 	return help
 }
@@ -83,7 +85,7 @@ func metricEntry(m measure.Metric) string {
 	if m.Unit != "" {
 		definition += " [" + m.Unit + "]"
 	}
-	return entry(m.Name, definition+rowsText(m))
+	return helppage.Entry(m.Name, definition+rowsText(m))
 }
 
 // rowsText lists the kinds of rows that a metric has, as in " (per time, node)".

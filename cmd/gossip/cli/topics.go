@@ -5,6 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/text"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
@@ -12,11 +15,11 @@ import (
 
 // newTopic returns a help topic: a command that cannot run. The topic prints the text help. With -o json, it prints
 // data instead, unless data is nil.
-func newTopic(c *cli, name, summary, help string, data any) *cobra.Command {
+func newTopic(c *running.Command, name, summary, help string, data any) *cobra.Command {
 	cmd := &cobra.Command{Use: name, Short: summary, Long: help}
 	cmd.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		if c.wantsJSON() && data != nil {
-			_ = c.printJSON(data) // c.flush reports a failed write later
+		if c.WantsJSON() && data != nil {
+			_ = c.PrintJSON(data) // c.flush reports a failed write later
 			return
 		}
 		cmd.Parent().HelpFunc()(cmd, args)
@@ -24,7 +27,7 @@ func newTopic(c *cli, name, summary, help string, data any) *cobra.Command {
 	return cmd
 }
 
-func newNodeNamesTopic(c *cli) *cobra.Command {
+func newNodeNamesTopic(c *running.Command) *cobra.Command {
 	return newTopic(c, "node-names", "How to refer to the nodes of a graph file by name", `
 Nodes have the IDs 1, 2, 3 and so on. If the topology is a file, they also keep the names that they have in
 it. Wherever a command takes a node, you can write:
@@ -58,7 +61,7 @@ An edge links its nodes in both directions, each of which can have its own laten
 repeated edges are merged, with a note.
 `
 
-func newTopologiesTopic(c *cli) *cobra.Command {
+func newTopologiesTopic(c *running.Command) *cobra.Command {
 	help := `
 A topology is the graph that determines the peers (neighbors) of each node. Give its name and any parameter after the
 command. Below, n is the number of nodes, which -n sets, and a parameter in brackets is optional.
@@ -72,7 +75,7 @@ command. Below, n is the number of nodes, which -n sets, and a parameter in brac
 	help += "\nJSON and CSV have shorter names for these kinds, which commands accept too:\n\n"
 	for _, kind := range topology.Kinds() {
 		if usual := topology.UsualName(kind.Name); usual != kind.Name {
-			help += entry(kind.Name, usual)
+			help += helppage.Entry(kind.Name, usual)
 		}
 	}
 
@@ -82,7 +85,7 @@ command. Below, n is the number of nodes, which -n sets, and a parameter in brac
 
 // topologyEntry describes a kind of topology, its parameters and its possible sizes.
 func topologyEntry(kind topology.Kind) string {
-	help := entry(kind.Synopsis(), kind.Summary)
+	help := helppage.Entry(kind.Synopsis(), kind.Summary)
 	for _, param := range kind.Params {
 		name := text.Words(param.Name)
 		if !param.Positional() {
@@ -92,28 +95,28 @@ func topologyEntry(kind topology.Kind) string {
 		if param.Default != "" {
 			meaning += " (default " + param.Default + ")"
 		}
-		help += entry("  "+name, meaning+"; allowed: "+param.Bounds)
+		help += helppage.Entry("  "+name, meaning+"; allowed: "+param.Bounds)
 	}
 
 	if kind.Nodes != "any number" {
-		help += entry("  number of nodes", kind.Nodes)
+		help += helppage.Entry("  number of nodes", kind.Nodes)
 	}
 	if kind.Name == topology.File {
-		help += "\n" + reflow(graphFileHelp) + "\n"
+		help += "\n" + helppage.Reflow(graphFileHelp) + "\n"
 	}
 	return help
 }
 
-func newProtocolsTopic(c *cli) *cobra.Command {
+func newProtocolsTopic(c *running.Command) *cobra.Command {
 	help := "Select a protocol with --protocol NAME. The default is " + catalog.DefaultProtocol + ".\n\n"
 	for _, info := range catalog.Protocols() {
-		help += entry(info.Name, info.Summary)
+		help += helppage.Entry(info.Name, info.Summary)
 	}
 	return newTopic(c, "protocols", "The protocols that spread messages or compute a mean",
 		help+"\nRun gossip describe-protocol NAME to read about a protocol and its parameters.", nil)
 }
 
-func newNetworkModelTopic(c *cli) *cobra.Command {
+func newNetworkModelTopic(c *running.Command) *cobra.Command {
 	return newTopic(c, "network-model", "Upload limits, measured latencies and processing delays", `
 Three delays add up on each hop: a packet queues for the upload bandwidth of its sender, travels for the latency of
 the link, and waits for the processing delay of its receiver. gossip simulate, run, compare and start-network take
@@ -179,7 +182,7 @@ PROCESSING DELAY
 --processing-delay is the time from the arrival of a message until the node delivers and forwards it.`, nil)
 }
 
-func newScenariosTopic(c *cli) *cobra.Command {
+func newScenariosTopic(c *running.Command) *cobra.Command {
 	return newTopic(c, "scenarios", "Parameter sweeps and scenario files", `
 A sweep simulates every combination of several values. Each combination is called a point, and is one row of the
 result table; --plot draws the results. You can sweep any number that describes the network, the messages, the
@@ -228,9 +231,9 @@ input file that has changed.
 gossip presets prints the built-in scenario files of real systems.`, nil)
 }
 
-func newExitCodesTopic(c *cli) *cobra.Command {
+func newExitCodesTopic(c *running.Command) *cobra.Command {
 	help := "Every command exits with one of these codes:\n\n"
-	for _, e := range exitCodes() {
+	for _, e := range exit.Codes() {
 		help += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
 	}
 	help += `
@@ -244,5 +247,5 @@ With -o json, an error is one line of JSON on stderr that includes the exit code
 
   {"error":"no network named \"demo\" is running",
    "hint":"gossip start-network -N demo","code":10}`
-	return newTopic(c, "exit-codes", "The exit codes of all commands", help, exitCodes())
+	return newTopic(c, "exit-codes", "The exit codes of all commands", help, exit.Codes())
 }

@@ -41,3 +41,6 @@ var listSources = sync.OnceValue(func() error {
 	}
 	return nil
 })
+
+// ProjectPath returns the absolute path of a file of this module, given as in doc/README.md.
+func ProjectPath(path string) string { return filepath.Join(moduleRoot, path) }

@@ -1,0 +1,112 @@
+package change
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"gossip/cmd/gossip/internal/complete"
+	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/netprint"
+	"gossip/cmd/gossip/internal/nodeargs"
+	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/nodecmd"
+	"gossip/internal/cluster/record"
+)
+
+// restartNodeResult has the fields of the first restart, except that the losses are those of all restarts.
+type restartNodeResult struct {
+	cluster.RestartReport
+	Restarts []cluster.RestartReport `json:"restarts"` // all restarts, in their order
+}
+
+func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
+	r := restartNodeResult{RestartReport: reports[0], Restarts: reports}
+	for _, later := range reports[1:] {
+		r.MessagesLost = r.MessagesLost || later.MessagesLost
+		r.Unconfirmed += later.Unconfirmed
+	}
+	return r
+}
+
+// NewRestartNode returns the command restart-node.
+func NewRestartNode(c *running.Command) *cobra.Command {
+	var ids []int
+	cmd := &cobra.Command{
+		Use:   "restart-node NODE...",
+		Short: "Restart nodes in new processes, one after the other",
+		Long: `
+Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The command
+returns when the node has its links and its data.
+
+Each NODE may also be a list or a range, such as 3,5 or 9..12. Several nodes are restarted one after the other, the
+dead ones first.
+
+A live node, even a paused one, first hands its messages and shared state over to its peers. If that fails, the
+command warns, and restarts no further node. The new process fetches the messages from its peers if the protocol
+guarantees delivery, and from disk if the network was started with --durable. If a fault keeps it from fetching all,
+the command warns.
+
+If the new process fails to start, nothing is changed. In a network with a hash ring (see gossip help locate), the
+node keeps its tokens.
+
+` + exit.Status(exit.TimedOut, exit.NotRunning, exit.Busy, exit.NoSuchNode),
+		Example: "  gossip restart-node 12\n  gossip restart-node 1..16",
+		Args:    syntax.WantsNodes,
+		PreRunE: func(_ *cobra.Command, args []string) (err error) {
+			ids, err = nodeargs.ParseAll(c, args)
+			return err
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return runRestartNode(cmd.Context(), c, ids)
+		},
+		ValidArgsFunction: complete.List(complete.Nodes(c)),
+	}
+
+	return cmd
+}
+
+func runRestartNode(ctx context.Context, c *running.Command, ids []int) error {
+	network, err := c.Open(ids...)
+	if err != nil {
+		return err
+	}
+
+	c.Process.OnClosedPipe(nodecmd.PipeWaits) // restart all nodes even if nobody reads the output
+	var reports []cluster.RestartReport
+	restartErr := network.RestartNodes(ctx, ids, func(report cluster.RestartReport) {
+		reports = append(reports, report)
+		announceRestart(c, report, network.Record())
+	})
+	if len(reports) == 0 || !c.WantsJSON() {
+		return restartErr
+	}
+	printErr := c.PrintJSON(newRestartNodeResult(reports))
+	return cmp.Or(restartErr, printErr)
+}
+
+// announceRestart prints the line and the notes of one restart.
+func announceRestart(c *running.Command, r cluster.RestartReport, rec record.Network) {
+	if !c.WantsJSON() {
+		p := c.Page(rec)
+		netprint.WritePeers(p, p.FullName(r.Node)+" restarted with", r.Peers)
+		_ = c.Out.Flush() // the flush at the end of the command reports an error
+	}
+
+	switch {
+	case len(r.Unreachable) > 0:
+		c.NoteUnlessJSON("%s dead or not responding; a link comes up when its peer is back",
+			text.NodesAre(r.Unreachable))
+	case len(r.Peers) == 0 && len(rec.Nodes) > 1:
+		c.NoteUnlessJSON("no responding node has %s%d as a peer; "+
+			"link it with gossip connect %[2]d NODE", text.NodePrefix, r.Node)
+	}
+	netprint.NoteDamage(c, r.Node, r.Damage)
+	if r.MessagesLost {
+		netprint.NoteNotHandedOver(c, r.Node, r.Unconfirmed, "")
+	}
+}

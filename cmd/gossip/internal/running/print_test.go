@@ -1,0 +1,59 @@
+package running_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/cmd/gossip/internal/clitest"
+	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/cluster/record"
+	"gossip/internal/study/render"
+)
+
+func TestWhenToPaint(t *testing.T) {
+	t.Parallel()
+	tests := []struct {
+		name     string
+		terminal bool
+		noColor  bool
+		env      map[string]string
+		want     bool
+	}{
+		{"terminal", true, false, nil, true},
+		{"no terminal", false, false, nil, false},
+		{"--no-color", true, true, nil, false},
+		{"NO_COLOR", true, false, map[string]string{"NO_COLOR": "1"}, false},
+		{"empty NO_COLOR", true, false, map[string]string{"NO_COLOR": ""}, true},
+		{"dumb terminal", true, false, map[string]string{"TERM": "dumb"}, false},
+	}
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			c := running.New(clitest.NewStreams(tt.env).Streams)
+			c.OutTerminal = tt.terminal
+			fs := new(pflag.FlagSet)
+			c.AddFlags(fs)
+			require.NoError(t, fs.Set("no-color", strconv.FormatBool(tt.noColor)))
+
+			name := c.Page().Name(3)
+			assert.Equal(t, tt.want, strings.Contains(name, "\x1b["))
+			assert.Contains(t, name, "Gossip-Node-3")
+		})
+	}
+}
+
+// TestColorsOfThePictures checks that the terminal has the colors of the drawings: by partition if there are
+// any, otherwise by id.
+func TestColorsOfThePictures(t *testing.T) {
+	t.Parallel()
+	c := running.New(clitest.NewStreams(nil).Streams)
+	c.OutTerminal = true
+	p := c.Page(record.Network{Nodes: []record.Node{{ID: 3, Group: record.NoGroup}, {ID: 4, Group: 1}}})
+	assert.Equal(t, render.ANSI(render.NodeGroup(3), "3"), p.Number(3))
+	assert.Equal(t, render.ANSI(1, "4"), p.Number(4))
+	assert.Equal(t, render.ANSI(2, "3"), c.Page().Number(3))
+}

@@ -1,0 +1,133 @@
+package syntax
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/suggest"
+	"gossip/internal/base/lazyre"
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+	"gossip/internal/model/flags"
+	"gossip/internal/plugin/catalog"
+)
+
+// This file has the errors about the form of a command line.
+
+// Wants returns a check of the number of arguments. Each name describes one argument for the error message, such as
+// "a node ID". A name in brackets marks an optional argument.
+func Wants(names ...string) cobra.PositionalArgs {
+	isOptional := func(name string) bool { return strings.HasPrefix(name, "[") }
+	needed := len(slices.DeleteFunc(slices.Clone(names), isOptional))
+
+	return func(cmd *cobra.Command, args []string) error {
+		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
+		switch {
+		case len(args) < needed:
+			// The error assumes that the last arguments are missing. If several are needed, an earlier one may be
+			// missing instead, so show them all.
+			if needed > 1 {
+				hint = "usage: " + cmd.UseLine() + "\n" + hint
+			}
+			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
+		case len(args) > len(names):
+			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithHint(hint)
+		}
+		return nil
+	}
+}
+
+// FlagError rewrites an error of the flag parser for users.
+func FlagError(cmd *cobra.Command, err error) error {
+	// The root command parses the flags only if no subcommand matched. If it also got an argument, that argument is a
+	// mistyped command, as in gossip lst-nodes --metrics. Report the mistyped command instead of the flag.
+	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
+		return UnknownCommand(cmd, cmd.Flags().Arg(0))
+	}
+
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		flag := invalid.GetFlag()
+		reason := flags.ExplainError(flag, errors.Unwrap(invalid))
+		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), flag.Name, reason).
+			WithHint(helppage.Hint(cmd, flag.Name))
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		return unknownFlagError(cmd, unknown)
+	}
+	return problem.Usagef("%v", err).WithHint(cmd.CommandPath() + " --help")
+}
+
+// freeTextArgument matches the usage line of a command whose arguments may begin with a dash.
+var freeTextArgument = lazyre.New(`\b(TEXT|MESSAGE|KEY|TOPIC|ARGUMENT)\b`)
+
+// unknownFlagError returns the error for a flag that a command does not have.
+func unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
+	const dashHint = `put -- before an argument that begins with "-"`
+	hint := helppage.Hint(cmd, helppage.FlagNames(cmd.LocalFlags())...)
+	shorthands := unknown.GetSpecifiedShortnames() // the characters after a single dash; empty for a long flag
+
+	isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
+	if isNegativeNumber && takesArguments(cmd) {
+		what := "a node ID: node IDs are positive"
+		if TakesTopology(cmd) {
+			what = "a parameter: topology parameters cannot be negative"
+		}
+		return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
+	}
+
+	if freeTextArgument().MatchString(cmd.Use) {
+		hint += "\n" + dashHint
+	}
+
+	if shorthands == "" {
+		hint = cmp.Or(explainUnknownFlag(cmd, unknown.GetSpecifiedName()), hint)
+	}
+	return problem.Usagef("%v", unknown).WithHint(hint)
+}
+
+// takesArguments reports whether a command accepts arguments. It tries the command's check with one and with two dummy
+// arguments, since no command requires more than two.
+func takesArguments(cmd *cobra.Command) bool {
+	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
+}
+
+// explainUnknownFlag says what an unknown long flag may stand for, or returns "". It is the hint for a command line
+// that cannot be corrected as a whole.
+func explainUnknownFlag(cmd *cobra.Command, name string) string {
+	if cmd.HasParent() { // look for a flag of a nested command, such as judge test
+		for _, sub := range cmd.Commands() {
+			if sub.Flag(name) != nil {
+				return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), helppage.FullCommand(sub))
+			}
+		}
+	}
+
+	if protocols := catalog.ProtocolsWith(name); protocols != nil && cmd.Flag("param") != nil {
+		return fmt.Sprintf("%s is a --param of %s; see gossip help %s", name, text.And(protocols), protocols[0])
+	}
+	if similar := suggest.Flags(cmd, name); len(similar) > 0 {
+		return "did you mean --" + strings.Join(similar, " or --") + "?"
+	}
+	return ""
+}
+
+// UnknownCommand returns the error for an unknown command, with the commands and help topics that it may stand for.
+func UnknownCommand(root *cobra.Command, word string) error {
+	hint := "gossip --help lists the commands"
+	if near := suggest.Commands(root, word); len(near) > 0 {
+		hint = "did you mean " + text.Or(near) + "?"
+	}
+	return problem.Usagef("unknown command %q", word).WithHint(hint)
+}
+
+// WantsNodes checks the arguments NODE... of a command.
+func WantsNodes(cmd *cobra.Command, args []string) error {
+	return Wants("a node ID")(cmd, args[:min(len(args), 1)]) // any number of further nodes may follow
+}
