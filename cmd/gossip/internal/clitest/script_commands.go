@@ -171,6 +171,15 @@ func scriptGet(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Setenv(args[0], testenv.LookUp(v, strings.Split(args[1], ".")))
 }
 
+// scriptReserve reserves ports until the script ends, and stores their origin in a variable: reserve ORIGIN. Use it for
+// a network whose nodes restart or resume, because another test could take the port of a node that has ended.
+func scriptReserve(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: reserve VARIABLE")
+	}
+	ts.Setenv(args[0], strconv.Itoa(testenv.ReservePorts(testOf(ts))))
+}
+
 // scriptListens waits until the log of a node or a slice has its address, and stores that in a variable:
 // listens ADDR log. Use it with port 0, for which the system chooses a free port.
 func scriptListens(ts *testscript.TestScript, neg bool, args []string) {

@@ -79,6 +79,7 @@ func runScripts(t *testing.T, dir string) {
 			"await":   scriptAwait,
 			"get":     scriptGet,
 			"signal":  scriptSignal,
+			"reserve": scriptReserve,
 			"listens": scriptListens,
 			"answers": scriptAnswers,
 			"visit":   scriptVisit,

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -49,7 +50,8 @@ func TestPrintedFaultsAreAccepted(t *testing.T) {
 		phrases = append(phrases, "--"+setting.Name+" "+setting.Example)
 	}
 
-	gossip("start-network full -n 6 --zone-sizes 3,3 --protocol push-sum --latency 1ms --ports-origin 0 --seed 1")
+	gossip("start-network full -n 6 --zone-sizes 3,3 --protocol push-sum --latency 1ms --seed 1 --ports-origin " +
+		strconv.Itoa(testenv.ReservePorts(t)))
 	defer gossip("stop-network")
 	for _, phrase := range phrases {
 		printed := inject(phrase)
