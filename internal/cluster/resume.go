@@ -48,6 +48,8 @@ type Damage struct {
 // Resume restarts a durable network that has died or was stopped, with its nodes, edges, settings and messages. Its
 // link settings, such as latency and loss, stay; all other faults end. If Resume fails, it can be tried again.
 func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Damage, error) {
+	d.finishKilledStart(ctx, o.Network)
+
 	lock, err := d.dirOf(o.Network).Lock(ctx, d.lockWait())
 	if err != nil {
 		return nil, nil, err
@@ -105,14 +107,13 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 }
 
 // MayHaveSaved reports whether a durable network may be saved under a name, or was set aside from it. A record that
-// cannot be used counts too.
-func (d StateDir) MayHaveSaved(ctx context.Context, network string) bool {
-	d.finishKilledStart(ctx, network)
-
+// cannot be used counts too, and so does a network that a killed start has yet to set aside. It changes nothing.
+func (d StateDir) MayHaveSaved(network string) bool {
 	n, err := d.read(network)
 	isUnusable := err != nil && !errors.Is(err, fs.ErrNotExist)
 	isDurable := err == nil && n.record.Durable
-	return isUnusable || isDurable || len(d.SetAsideFrom(network)) > 0
+	hasDisplaced := err == nil && n.dir.Displaced(&n.record) != nil
+	return isUnusable || isDurable || hasDisplaced || len(d.SetAsideFrom(network)) > 0
 }
 
 // readResumable reads a network, and fails unless it is durable, has ended, and has valid peers.

@@ -317,12 +317,15 @@ func ofOthers() []badLine {
 func TestNoRefusedCommandIsSuggested(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]string{
-		"link 3 4":             "gossip connect 3 4",
-		"link 3 3":             "",
-		"add visits 5 --xyzzy": "gossip add visits 5",
-		"add visits x --xyzzy": "",
-		"diagnose --xyzzy":     "",
-		"judge test --xyzzy":   "",
+		"link 3 4":                        "gossip connect 3 4",
+		"link 3 3":                        "",
+		"add visits 5 --xyzzy":            "gossip add visits 5",
+		"add visits x --xyzzy":            "",
+		"diagnose --xyzzy":                "",
+		"simulate --merge --sed 1 x.json": "",
+		"slice --listne nonsense":         "",
+		"node --id 1 --listen :0 --signd": "",
+		"judge test --xyzzy":              "",
 	} {
 		code, _, stderr := execute(t, strings.Fields(line)...)
 		assert.Equal(t, exit.Usage, code, line)

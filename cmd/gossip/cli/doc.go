@@ -1,9 +1,8 @@
-// Package cli has the commands of the program gossip. Other modules add to it with [Main] or a [Program]; see package
-// gossip/protocol.
+// Package cli is the program gossip. Other modules add to it with [Main] or a [Program]; see package gossip/protocol.
 package cli
 
-// The code of each command is in cmd/gossip/internal/commands, beginning with the package everyday. This package has
-// what concerns all commands:
+// The commands are in cmd/gossip/internal/commands, beginning with the package everyday. This package has version,
+// completion and gen-man, and what concerns all commands:
 //
 //   - main.go runs a command line, and reports its error.
 //   - root.go has the table of commands.

@@ -94,9 +94,10 @@ func describeProgram(ctx context.Context, c *running.Command) (_ suggest.Program
 	}, release
 }
 
-// silentCopy returns a command with the same environment, which has no flags yet, and neither reads nor prints.
+// silentCopy returns a command with the same input and environment, which has no flags yet and prints nothing.
 func silentCopy(c *running.Command) *running.Command {
-	return running.New(running.Streams{Out: bufio.NewWriter(io.Discard), Err: io.Discard, Getenv: c.Getenv})
+	silent := running.Streams{In: c.In, Out: bufio.NewWriter(io.Discard), Err: io.Discard, Getenv: c.Getenv}
+	return running.New(silent)
 }
 
 // checkCommandLine returns the error with which a command line would be refused. It runs the PreRunE of the

@@ -189,8 +189,8 @@ of nodes.`,
 		cmd.Flags().Lookup("help").Hidden = true // a user who reads the help already knows this flag
 	}
 
-	// Declaring an --output flag sets c.output to that flag's default, such as tree for trace. The global flags are
-	// declared last, so that c.output starts as text whichever commands were built.
+	// Declaring an --output flag sets c.Output to that flag's default, such as tree for trace. The global flags are
+	// declared last, so that c.Output starts as text whichever commands were built.
 	root.PersistentFlags().SortFlags = false
 	c.AddFlags(root.PersistentFlags())
 	complete.Register(root, map[string]complete.Func{

@@ -19,7 +19,7 @@ func newTopic(c *running.Command, name, summary, help string, data any) *cobra.C
 	cmd := &cobra.Command{Use: name, Short: summary, Long: help}
 	cmd.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		if c.WantsJSON() && data != nil {
-			_ = c.PrintJSON(data) // c.flush reports a failed write later
+			_ = c.PrintJSON(data) // c.Flush reports a failed write later
 			return
 		}
 		cmd.Parent().HelpFunc()(cmd, args)

@@ -59,8 +59,6 @@ func (o *Options) createSharedKey() (path string, err error) {
 func (o *Options) readKey() (err error) {
 	needsTLS := o.tls || (!o.Open && !o.isOnLoopback())
 	switch {
-	case o.keyFile == "" && o.tls:
-		return problem.Usagef("--tls requires --key-file")
 	case o.keyFile == "":
 		return nil
 	case needsTLS:

@@ -50,7 +50,17 @@ func (o *Options) Check() (err error) {
 		return problem.Usagef("protocol %s does not compute a mean, so --value does not apply", info.Name).
 			WithHint("omit --value, or add --protocol pushsum")
 	}
-	return nil
+
+	if o.tls && o.keyFile == "" {
+		return problem.Usagef("--tls requires --key-file")
+	}
+	if err := o.checkSigningFlags(); err != nil {
+		return err
+	}
+	if o.inherit { // a spawned node inherits its listener
+		return nil
+	}
+	return CheckListen(o.Addr)
 }
 
 // Run runs the node until ctx ends or a client says /STOP. The log and warnings go to stderr. Call Check first.
@@ -251,12 +261,17 @@ func (o *Options) inheritFrom(in *handover.Handover) (err error) {
 	return cmp.Or(err, signerErr, examplesErr)
 }
 
-// Listen opens the address of --listen. If its port is 0, the system chooses one.
-func Listen(ctx context.Context, addr string) (net.Listener, error) {
+// CheckListen checks the form of the address of --listen.
+func CheckListen(addr string) error {
 	if _, _, err := net.SplitHostPort(addr); err != nil {
-		return nil, problem.Usagef("--listen %q is not host:port", addr).
+		return problem.Usagef("--listen %q is not host:port", addr).
 			WithHint("use an address such as 127.0.0.1:7001")
 	}
+	return nil
+}
+
+// Listen opens the address of --listen. If its port is 0, the system chooses one.
+func Listen(ctx context.Context, addr string) (net.Listener, error) {
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
 	if err != nil {
 		return nil, listenError(err, addr)

@@ -31,17 +31,25 @@ func (s *signingFlags) addTo(fs *pflag.FlagSet) {
 	fs.StringVar(&s.publicPath, "public-keys", "", "`file` with the public keys of all nodes, for --signed")
 }
 
-// readSigner reads the keys of a node that is run by hand. A spawned node inherits its keys instead.
-func (o *Options) readSigner() error {
+// checkSigningFlags checks that --signed and the flags for its keys are given together.
+func (o *Options) checkSigningFlags() error {
 	s := o.signing
 	hasKeyFlag := s.privatePath != "" || s.publicPath != ""
+	lacksKeyFlag := s.privatePath == "" || s.publicPath == ""
 	switch {
 	case !s.isSigned && hasKeyFlag:
 		return problem.Usagef("--signing-key and --public-keys apply only with --signed").WithHint("add --signed")
-	case !s.isSigned || o.inherit:
-		return nil
-	case s.privatePath == "" || s.publicPath == "":
+	case s.isSigned && !o.inherit && lacksKeyFlag:
 		return problem.Usagef("--signed requires --signing-key and --public-keys").WithHint(createKeysHint)
+	}
+	return nil
+}
+
+// readSigner reads the keys of a node that is run by hand. A spawned node inherits its keys instead.
+func (o *Options) readSigner() error {
+	s := o.signing
+	if !s.isSigned || o.inherit {
+		return nil
 	}
 
 	private, err := ReadPrivateKey(s.privatePath)

@@ -18,14 +18,26 @@ import (
 
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
+// CheckMerge returns the error with which Merge would refuse its arguments before it reads a file.
+func CheckMerge(s *scenario.Scenario, paths []string) error {
+	if given := s.GivenFlags().Settings; len(given) > 0 {
+		name, _, _ := strings.Cut(given[0], "=")
+		return problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
+			WithHint("omit the flag; the shard files record the settings of the sweep")
+	}
+	if len(paths) == 0 {
+		return problem.Usagef("--merge needs the files that --shard wrote").
+			WithHint("gossip simulate --merge part*.json")
+	}
+	return nil
+}
+
 // Merge reads the parts in the files at paths, fills the scenario from them, and returns the design with all its runs.
 // It reads no other files. On entry, s may only have flags that choose how results are shown. These flags override the
 // flags that the parts record. All parts must come from one version of the program, which may be older than this one.
 func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ error) {
-	if given := s.GivenFlags().Settings; len(given) > 0 {
-		name, _, _ := strings.Cut(given[0], "=")
-		return nil, nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
-			WithHint("omit the flag; the shard files record the settings of the sweep")
+	if err := CheckMerge(s, paths); err != nil {
+		return nil, nil, err
 	}
 
 	parts, err := readParts(paths)
@@ -67,11 +79,6 @@ func canRestore(p *Part) bool {
 
 // readParts returns all parts of one sweep, in the order of their shards.
 func readParts(paths []string) ([]*Part, error) {
-	if len(paths) == 0 {
-		return nil, problem.Usagef("--merge needs the files that --shard wrote").
-			WithHint("gossip simulate --merge part*.json")
-	}
-
 	var first *Part   // the part that was read first; all others must match it
 	var parts []*Part // shard I is at index I-1
 	for _, path := range paths {

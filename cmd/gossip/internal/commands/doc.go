@@ -5,17 +5,18 @@
 //	change      the other commands that change its nodes, links, subscriptions and tags
 //	faults      fault, faults and heal
 //	state       the commands of the shared state, such as set and get
-//	study       simulate, and the other commands that describe, measure and advise
+//	study       simulate, run, bench, replay, and the other commands that measure, describe and advise
 //	judging     judge and maelstrom
 //	standalone  node, slice and create-keys, for processes that users run themselves
 //
 // No group imports another. Each exports only the constructors of its commands.
 //
-// A command is in the file of its name, or in a few files whose names begin with it. Its constructor declares the
-// arguments and flags, and sets two functions:
+// A command is in the file of its name, or beside its counterpart, as disconnect is in connect.go. Its constructor
+// declares the arguments and flags, and sets these functions:
 //
-//   - PreRunE validates the command line. It changes nothing, reads no standard input and contacts no node, because it
-//     is also called for each command line that the program might suggest. Its errors have the exit code 2.
+//   - PreRunE validates the command line, if the flags and the number of arguments do not suffice. It is also called
+//     for each command line that the program might suggest. So it may read files and test whether one can be written,
+//     but must not change anything, read standard input or contact a node.
 //   - RunE calls the package that does the work, and prints the result. Results go to stdout, all else to stderr.
 //
 // The groups share these packages of cmd/gossip/internal:

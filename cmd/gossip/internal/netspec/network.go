@@ -28,7 +28,7 @@ type NetworkArgs struct {
 	Graph *topology.Graph
 }
 
-// NoOtherHosts is the number of hosts to pass to read for a network on this machine.
+// NoOtherHosts is the number of hosts to pass to Read for a network on this machine.
 const NoOtherHosts = 0
 
 // Read checks the settings, and generates the graph. hosts is the number of machines that the network is spread over.

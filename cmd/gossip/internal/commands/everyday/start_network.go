@@ -92,7 +92,7 @@ func (o *startNetworkOptions) parse(ctx context.Context, c *running.Command, arg
 	if err != nil {
 		return err
 	}
-	o.resumesSaved = stateDir.MayHaveSaved(ctx, c.Network) || !o.describesNetwork(args)
+	o.resumesSaved = stateDir.MayHaveSaved(c.Network) || !o.describesNetwork(args)
 	if o.resumesSaved {
 		return o.parseResume(ctx, c, args)
 	}

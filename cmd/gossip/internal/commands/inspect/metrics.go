@@ -33,6 +33,7 @@ The metrics of simulations are a different set; see gossip help simulate-metrics
 ` + exit.Status(exit.NotRunning, exit.Busy),
 		Example: "  gossip metrics\n  gossip metrics -o text | grep links_down",
 		Args:    syntax.Wants(),
+		PreRunE: func(*cobra.Command, []string) error { return nodecmd.CheckListen(addr) },
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return runMetrics(cmd.Context(), c, addr, cmd.Flags().Changed("output"))
 		},

@@ -46,8 +46,9 @@ the other NOMAD_* environment variables select the Nomad cluster.
   gossip slice -N demo --listen 10.0.0.2:7400 --key-file demo.key
   gossip start-network random-regular 3 -n 600 --slices hosta:7400,hostb:7400
   gossip start-network random-regular 3 -n 3000 --on nomad --hosts 5`,
-		Args: syntax.Wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error { return runSlice(cmd.Context(), c, addr, keyFile) },
+		Args:    syntax.Wants(),
+		PreRunE: func(*cobra.Command, []string) error { return nodecmd.CheckListen(addr) },
+		RunE:    func(cmd *cobra.Command, _ []string) error { return runSlice(cmd.Context(), c, addr, keyFile) },
 	}
 
 	cmd.Flags().StringVar(&addr, "listen", ":"+slice.DefaultPort, "`address` to listen on, as HOST:PORT")

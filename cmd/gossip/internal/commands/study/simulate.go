@@ -126,7 +126,7 @@ func (o *simulateOptions) parse(ctx context.Context, c *running.Command, args []
 		c.WarnUnused("no-browser listen", "without --ui")
 	}
 	if o.merge { // the files of the shards have the settings
-		return nil
+		return experiment.CheckMerge(o.Scenario, args)
 	}
 	if o.shard.Count > 0 && c.Flags.Changed("output") && !c.WantsJSON() {
 		return problem.Usagef("--shard prints JSON, not %s", c.Output).
