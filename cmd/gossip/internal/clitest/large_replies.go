@@ -80,7 +80,9 @@ type heapGauge struct {
 }
 
 func (g *heapGauge) Write(b []byte) (int, error) {
-	if g.writes++; g.writes&(g.writes-1) == 0 {
+	g.writes++
+	isPowerOfTwo := g.writes&(g.writes-1) == 0
+	if isPowerOfTwo {
 		g.peak = max(g.peak, liveHeap()-g.base)
 	}
 	return len(b), nil

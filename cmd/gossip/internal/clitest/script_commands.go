@@ -222,6 +222,7 @@ func scriptVisit(ts *testscript.TestScript, _ bool, args []string) {
 	if len(args) < 2 || len(args) > 3 {
 		ts.Fatalf("usage: visit file settings [path]")
 	}
+
 	var address string
 	testenv.Until(testOf(ts), func() error {
 		printed, _ := os.ReadFile(ts.MkAbs(args[0]))
@@ -231,6 +232,7 @@ func scriptVisit(ts *testscript.TestScript, _ bool, args []string) {
 		}
 		return nil
 	})
+
 	jar, err := cookiejar.New(nil)
 	ts.Check(err)
 	browser := http.Client{Jar: jar}
@@ -241,6 +243,7 @@ func scriptVisit(ts *testscript.TestScript, _ bool, args []string) {
 	if reply.StatusCode != http.StatusOK || at.RawQuery != args[1] {
 		ts.Fatalf("%s: %s", at, reply.Status)
 	}
+
 	if len(args) == 3 {
 		reply, err := browser.Post("http://"+at.Host+args[2], "application/x-www-form-urlencoded",
 			strings.NewReader(args[1]))

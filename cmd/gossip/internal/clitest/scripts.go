@@ -40,6 +40,7 @@ func scriptsIn(t *testing.T, dir string) []string {
 func runScripts(t *testing.T, dir string) {
 	t.Parallel()
 	program := testenv.ProgramUnlessInstrumented(t)
+
 	testscript.Run(t, testscript.Params{
 		Files:               scriptsIn(t, dir),
 		RequireExplicitExec: true,
@@ -49,6 +50,7 @@ func runScripts(t *testing.T, dir string) {
 			if program != "" {
 				env.Setenv("PATH", filepath.Dir(program)+string(filepath.ListSeparator)+env.Getenv("PATH"))
 			}
+
 			state := filepath.Join(env.WorkDir, ".state")
 			env.Setenv("GOSSIP_STATE_DIR", state)
 			// A suspended node is recognized by the state of its process, so no script has to wait for this timeout.
@@ -58,12 +60,14 @@ func runScripts(t *testing.T, dir string) {
 			env.Vars = append(env.Vars, noRaceDelay)
 			env.Setenv("LINES", "two\nlines") // texts that a script cannot write
 			env.Setenv("RED", "red\x1b[31m")
+
 			env.Defer(func() {
 				code, _, stderr := Execute(t, "stop-network", "--all", "--state-dir", state)
 				assert.Equal(t, exit.Done, code, "stop the networks of a script: %s", stderr)
 			})
 			return nil
 		},
+
 		// [linux-code] is [linux] without the tag portable.
 		Condition: func(name string) (bool, error) {
 			if name != "linux-code" {
@@ -71,6 +75,7 @@ func runScripts(t *testing.T, dir string) {
 			}
 			return testenv.IsLinux, nil
 		},
+
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":   scriptExits,
 			"pastes":  scriptPastes,

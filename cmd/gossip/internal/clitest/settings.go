@@ -57,27 +57,34 @@ func checkRows(t *testing.T, c settings.Command, receive Receiver, contexts []st
 			}
 		}
 		words = append(words, strings.FieldsFunc(context, func(r rune) bool { return r == ' ' })...)
+
 		before, notesBefore, err := received(t, c, receive, words)
 		if err != nil {
 			continue // the command does not support this context
 		}
 		again, _, _ := received(t, c, receive, words)
 		require.Equal(t, before, again, "the comparison itself")
+
 		for _, f := range given.All {
-			if strings.Contains(context, "--"+f.Name) && f.Name != "data" || !f.For.Has(c) && context != "" {
+			isInContext := strings.Contains(context, "--"+f.Name) && f.Name != "data"
+			isRefusalChecked := !f.For.Has(c) && context != "" // the empty context suffices for that
+			if isInContext || isRefusalChecked {
 				continue
 			}
+
 			example := "--" + f.Name + "=" + f.Example
 			if f.Name == "fault" && c == settings.Compare {
 				example = "--fault=drop 2"
 			}
+
 			after, notes, err := received(t, c, receive, append(slices.Clip(words), example))
 			isNoted := strings.Contains(strings.Join(notes, ""), "--"+f.Name) && !slices.Equal(notes, notesBefore)
 			assert.True(t, err != nil || isNoted || after != before, "%s ignores %s", context, example)
 			assert.True(t, err != nil || f.For.Has(c), "%s must be refused", example)
-			hasEffect[f.Name] = hasEffect[f.Name] || err == nil && !isNoted && after != before
+			hasEffect[f.Name] = hasEffect[f.Name] || (err == nil && !isNoted && after != before)
 		}
 	}
+
 	for _, f := range given.All {
 		assert.Equal(t, f.For.Has(c), hasEffect[f.Name], "--%s has an effect in some context", f.Name)
 		assert.Equal(t, f.Default, strings.Join(f.Texts(), ","), "the default of --%s is valid", f.Name)
@@ -90,10 +97,12 @@ func received(t *testing.T, c settings.Command, receive Receiver, words []string
 	_, result := receive(cmd, c)
 	words = slices.Clone(words)
 	for i, word := range words {
-		if at := strings.Index(word, "=") + 1; strings.HasSuffix(word, ".csv") {
+		if strings.HasSuffix(word, ".csv") {
+			at := strings.Index(word, "=") + 1
 			words[i] = word[:at] + testenv.ProjectPath("cmd/gossip/internal/clitest/testdata/settings/"+word[at:])
 		}
 	}
+
 	if err := cmd.Flags().Parse(words); err != nil {
 		return "", nil, err
 	}
@@ -101,6 +110,7 @@ func received(t *testing.T, c settings.Command, receive Receiver, words []string
 	if err != nil {
 		return "", nil, err
 	}
+
 	description, err := json.Marshal(got)
 	require.NoError(t, err)
 	return string(description), notes, nil

@@ -53,7 +53,7 @@ type sendMessageOptions struct {
 	readsInput bool // the messages are the lines of standard input
 
 	waits bool                // --wait was given
-	wait  observe.WaitOptions // with --wait, PublishOptions.Wait points to it
+	wait  observe.WaitOptions // the flags of the wait; with --wait, PublishOptions.Wait points to them
 }
 
 // NewSendMessage returns the command send-message.

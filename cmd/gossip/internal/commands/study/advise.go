@@ -99,6 +99,7 @@ type adviseOptions struct {
 func NewAdvise(c *running.Command) *cobra.Command {
 	// The seed is marked as given so that the help shows its default.
 	opts := &adviseOptions{seed: flags.Seed{Value: experiment.DefaultSeed, Given: true}}
+
 	cmd := &cobra.Command{
 		Use:   "advise [TOPOLOGY [PARAM]]",
 		Short: "Recommend a protocol, or settings for failure detection",

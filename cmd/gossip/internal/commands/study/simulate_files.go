@@ -35,7 +35,7 @@ type simulateOptions struct {
 	// plan sets these fields.
 	experiment *experiment.Design
 	figure     report.Figure // the figure for --plot
-	query      url.Values    // with --ui, the query of the web UI's URL
+	query      url.Values    // the query of the web UI's URL, for --ui
 }
 
 // checkFigure refuses a --plot that cannot be drawn.
