@@ -73,12 +73,16 @@ func ProgramUnlessInstrumented(t testing.TB) string {
 	return Program(t)
 }
 
-// build builds the programs. It needs no git, and omits the debug information, which takes half the time of linking.
+// build builds the programs. It needs no git. Unlike go build, go run keeps the linked program in Go's cache, so the
+// tests of all packages link it only once. With -exec cp, go run copies the program instead of running it.
 var build = sync.OnceValue(func() error {
-	cmd := exec.Command("go", "build", "-race=false", "-buildvcs=false", "-ldflags=-w", "-o", buildDir+"/", "./cmd/...")
-	cmd.Dir = moduleRoot
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("build the programs: %w\n%s", err, out)
+	for _, name := range []string{"gossip", "gossip-node"} { // gossip ignores a gossip-node that is much older
+		target := filepath.Join(buildDir, name)
+		cmd := exec.Command("go", "run", "-race=false", "-buildvcs=false", "-exec", "cp", "./cmd/"+name, target)
+		cmd.Dir = moduleRoot
+		if out, err := cmd.CombinedOutput(); err != nil {
+			return fmt.Errorf("build %s: %w\n%s", name, err, out)
+		}
 	}
 	return nil
 })
