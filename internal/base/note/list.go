@@ -1,14 +1,21 @@
 package note
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"gossip/internal/base/text"
 )
 
-// A List holds notes in the order in which they were added. Only Add and AddTexts change it.
+// A List holds notes in the order of Compare, and equal ones in the order in which they were added. Only Add and
+// AddTexts change it.
 type List []Note
+
+// Compare defines the order of notes in all outputs: by importance, and then by kind.
+func Compare(a, b Note) int {
+	return cmp.Or(cmp.Compare(a.Importance, b.Importance), cmp.Compare(a.Kind, b.Kind))
+}
 
 // Of returns a list with a note of one kind for each text.
 func Of(kind Kind, texts ...string) (l List) {
@@ -16,11 +23,12 @@ func Of(kind Kind, texts ...string) (l List) {
 	return l
 }
 
-// Add appends the notes that have a text, and that the list does not have yet.
+// Add inserts the notes that have a text, and that the list does not have yet.
 func (l *List) Add(notes ...Note) {
 	for _, n := range notes {
 		if n.Text != "" && !slices.Contains(*l, n) {
-			*l = append(*l, n)
+			*l = append(slices.Clip(*l), n) // a new array, because copies of the list share the old one
+			slices.SortStableFunc(*l, Compare)
 		}
 	}
 }
@@ -37,26 +45,9 @@ func (l List) Without(kinds ...Kind) List {
 	return slices.DeleteFunc(slices.Clone(l), func(n Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
-// Only returns the notes of some kinds, in the order of these kinds. It is for a part of an output, such as a field.
-func (l List) Only(kinds ...Kind) (chosen List) {
-	for _, kind := range kinds {
-		for _, n := range l {
-			if n.Kind == kind {
-				chosen = append(chosen, n)
-			}
-		}
-	}
-	return chosen
-}
-
-// StartingWith returns all notes: first those of some kinds, in the order of these kinds, and then the others.
-func (l List) StartingWith(kinds ...Kind) List {
-	return slices.Concat(l.Only(kinds...), l.Without(kinds...))
-}
-
-// Ranked returns all notes, the most important first. Notes of equal importance keep their order.
-func (l List) Ranked() List {
-	return slices.SortedStableFunc(slices.Values(l), func(a, b Note) int { return int(a.Importance - b.Importance) })
+// Only returns the notes of some kinds. It is for a part of an output, such as a field.
+func (l List) Only(kinds ...Kind) List {
+	return slices.DeleteFunc(slices.Clone(l), func(n Note) bool { return !slices.Contains(kinds, n.Kind) })
 }
 
 // Strings returns the result of String for each note.
@@ -86,7 +77,7 @@ func (l List) Brief() []string {
 	}
 	shown := counts[Warning] + max(usualNotes, counts[ExplainsEmpty])
 
-	paragraphs := l.Ranked().Paragraphs()
+	paragraphs := l.Paragraphs()
 	if len(l) <= shown {
 		return paragraphs
 	}

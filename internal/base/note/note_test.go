@@ -18,10 +18,28 @@ func TestChoosingNotesByKind(t *testing.T) {
 	l.AddTexts(Graph, "b")
 	l.AddTexts(Data, "c")
 
-	assert.Equal(t, []string{"a", "c"}, l.Without(Graph).Strings())
-	assert.Equal(t, []string{"c", "b"}, l.Only(Data, Graph).Strings())
-	assert.Equal(t, []string{"c", "a", "b"}, l.StartingWith(Data).Strings())
-	assert.Equal(t, []string{"a", "b", "c"}, l.Strings())
+	assert.Equal(t, []string{"c", "a"}, l.Without(Graph).Strings())
+	assert.Equal(t, []string{"b", "c"}, l.Only(Data, Graph).Strings())
+	assert.Equal(t, []string{"b", "c", "a"}, l.Strings())
+}
+
+func TestNotesAreOrderedByImportanceAndThenByKind(t *testing.T) {
+	l := Of(Param, "param 2", "param 1")
+	l.Add(Note{Text: "background", Kind: Arguments, Importance: Background})
+	l.Add(Newf("general"))
+	l.AddTexts(Graph, "graph")
+	l.Add(Note{Text: "warning", Kind: Param, Importance: Warning})
+
+	assert.Equal(t, []string{"warning", "graph", "general", "param 2", "param 1", "background"}, l.Strings())
+	assert.Equal(t, []string{"general"}, l.Only(General).Strings(), "the zero kind")
+}
+
+func TestAddLeavesACopyOfTheListUnchanged(t *testing.T) {
+	original := append(make(List, 0, 2), Newf("a"))
+	changed := original
+	changed.AddTexts(Graph, "b")
+
+	assert.Equal(t, []string{"a"}, original.Strings())
 }
 
 func TestBrief(t *testing.T) {

@@ -73,17 +73,15 @@ func (r *Report) notes(shown []string, except ...note.Kind) []cellNote {
 		newNotes(note.Background, r.backgroundNotes(shown)...),
 	)
 	notes = slices.DeleteFunc(notes, func(n cellNote) bool { return slices.Contains(except, n.Kind) })
-	slices.SortStableFunc(notes, byImportance)
+	slices.SortStableFunc(notes, compareNotes)
 	return notes
 }
 
-func byImportance(a, b cellNote) int { return int(a.Importance - b.Importance) }
+func compareNotes(a, b cellNote) int { return note.Compare(a.Note, b.Note) }
 
 // settingNotes returns the notes that follow from the settings alone.
 func (r *Report) settingNotes() (notes []cellNote) {
-	all := r.design.Notes.StartingWith(note.Unused, note.Ignored)
-	last := append([]note.Kind{note.Refused}, HeadKinds()...)
-	for _, n := range slices.Concat(all.Without(last...), all.Only(last...)) {
+	for _, n := range r.design.Notes {
 		notes = append(notes, cellNote{Note: n})
 	}
 	return notes
@@ -93,7 +91,7 @@ func (r *Report) settingNotes() (notes []cellNote) {
 // origin.
 func (r *Report) notesWithOrigin(shown []string, except ...note.Kind) []cellNote {
 	notes := slices.Concat(r.originNotes(shown), r.notes(shown, except...))
-	slices.SortStableFunc(notes, byImportance)
+	slices.SortStableFunc(notes, compareNotes)
 	return notes
 }
 

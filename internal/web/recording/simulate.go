@@ -149,7 +149,7 @@ func (r *Recording) AddDesignNotes(notes note.List) {
 	if r.InCities {
 		notes = notes.Without(note.Latency) // the map shows what the note on the cities says
 	}
-	r.AddNotes(notes.StartingWith(note.Latency, note.Default, note.Param, note.Refused).Strings()...)
+	r.AddNotes(notes.Strings()...)
 }
 
 // noteOmissions says which metrics and runs of a design the page does not show.

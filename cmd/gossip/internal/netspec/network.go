@@ -86,13 +86,8 @@ func (a *NetworkArgs) PrintBriefNotes(c *running.Command) {
 	notePresetSettings(c, &a.Preset, a.Topology)
 }
 
-// Notes returns all notes, the most important first: how the input was read, what distorts or limits the results, and
-// which settings were ignored or adapted.
-func (a *NetworkArgs) Notes() note.List {
-	notes := a.sweep.Notes.StartingWith(note.Graph, note.Arguments, note.Latency, note.Model, note.General,
-		note.Unused, note.Ignored, note.Param, note.Refused, note.Default)
-	return notes.Ranked()
-}
+// Notes returns all notes about the settings.
+func (a *NetworkArgs) Notes() note.List { return a.sweep.Notes }
 
 // NotePreset prints how a preset was adapted, and the settings that it has chosen.
 func NotePreset(c *running.Command, preset *scenario.PresetUse, args []string) {

@@ -48,7 +48,7 @@ func briefNotes(t *testing.T, format running.OutputFormat, n note.Note) string {
 func TestBriefNotesHaveEachKindOnce(t *testing.T) {
 	t.Parallel()
 	const futureKind = note.Param + 1
-	for kind := note.General; kind <= futureKind; kind++ {
+	for kind := note.Arguments; kind <= futureKind; kind++ {
 		for _, format := range []running.OutputFormat{running.OutputText, running.OutputJSON} {
 			printed := briefNotes(t, format, note.Note{Text: "a remark", Kind: kind, Importance: note.Background})
 			assert.Equal(t, 1, strings.Count(printed, "a remark"), "kind %d in %s", kind, format)

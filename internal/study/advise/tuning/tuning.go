@@ -101,7 +101,7 @@ func (t *Task) Run(ctx context.Context, o Options) (a Advice, err error) {
 
 	a = n.newAdvice(o)
 	a.modelNotes = whole.Notes.Only(note.Model)
-	a.Notes = whole.Notes.Without(note.Model).StartingWith(note.Graph, note.Latency, note.Param, note.Refused)
+	a.Notes = whole.Notes.Without(note.Model)
 	a.Notes.Add(n.helmNotes()...)
 	for _, sentence := range q.unusedNotes() {
 		a.Notes.Add(note.Note{Text: sentence, Kind: note.Unused, Importance: note.Warning})

@@ -70,7 +70,7 @@ func TestEveryOutputHasEachKindOfNoteOnce(t *testing.T) {
 	}
 
 	const futureKind = note.Param + 1
-	for kind := note.General; kind <= futureKind; kind++ {
+	for kind := note.Arguments; kind <= futureKind; kind++ {
 		outputs := outputsWith(t, note.Note{Text: "a remark", Kind: kind, Importance: note.Background})
 		for name, kinds := range leftOut {
 			want := 1

@@ -293,11 +293,9 @@ func (o *simulateOptions) printNotes(c *running.Command, d *experiment.Design) {
 		}
 	case c.WantsJSON():
 		// A script may never look at the notes in the JSON, so the notes that affect every result are printed too.
-		notes := d.Notes.Without(note.General, note.Model, note.Graph, note.Data)
-		c.PrintNotes(notes.StartingWith(note.Arguments, note.Default, note.Param, note.Refused, note.Latency))
+		c.PrintNotes(d.Notes.Without(note.General, note.Model, note.Graph, note.Data))
 	case o.shard.Count > 0:
-		first := append(report.HeadKinds(), note.Refused, note.Unused, note.Ignored)
-		c.PrintNotes(d.Notes.StartingWith(first...))
+		c.PrintNotes(d.Notes)
 	default: // the other notes follow with the results
 		c.PrintNotes(d.Notes.Only(report.HeadKinds()...))
 	}
