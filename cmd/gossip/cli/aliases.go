@@ -1,10 +1,6 @@
 package cli
 
 import (
-	"slices"
-
-	"github.com/spf13/cobra"
-
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/cmd/gossip/internal/syntax"
 )
@@ -26,39 +22,19 @@ func commandAliases() map[string][]string {
 	}
 }
 
-// expandFlagAliases rewrites --json as -o json, --nodes as --num-nodes, and --topology as an argument. If a
-// command has its own flag of such a name, that flag keeps its meaning.
-func expandFlagAliases(root *cobra.Command, args []string) []string {
-	if len(args) > 1 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd) {
-		last := len(args) - 1 // the word that is being completed
-		typed := args[1:last]
-		if args[last-1] == "--topology" { // complete the word as an argument
-			typed = typed[:len(typed)-1]
-		}
-		return slices.Concat(args[:1], expandFlagAliases(root, typed), args[last:])
-	}
-
-	line := cmdline.Parse(root, args)
-	for i := range line.Items {
-		if expanded, isAlias := expandFlagAlias(line, i); isAlias {
-			return expandFlagAliases(root, expanded.Words())
-		}
-	}
-	return args
-}
-
-// expandFlagAlias rewrites item i of a line if it is an alias.
-func expandFlagAlias(line cmdline.Line, i int) (_ cmdline.Line, isAlias bool) {
+// expandFlagAlias rewrites item i of a line if it is an alias: --json as -o json, --nodes as --num-nodes, and
+// --topology as an argument. If a command has its own flag of such a name, that flag keeps its meaning.
+func expandFlagAlias(line cmdline.Line, i int) cmdline.Line {
 	item := line.Items[i]
 	switch {
 	case !item.IsUnknown:
-		return line, false
+		return line
 	case item.Flag == "--json" && !item.IsJoined():
-		return line.AsSwitch(i).Replace(i, cmdline.Flag("-o", "json")), true
+		return line.AsSwitch(i).Replace(i, cmdline.Flag("-o", "json"))
 	case item.Flag == "--nodes" && line.Cmd.Flag("num-nodes") != nil:
-		return line.Rename(i, "num-nodes"), true
+		return line.Rename(i, "num-nodes")
 	case item.Flag == "--topology" && item.HasValue && syntax.TakesTopology(line.Cmd):
-		return line.Replace(i, cmdline.Argument(item.Value)), true
+		return line.Replace(i, cmdline.Argument(item.Value))
 	}
-	return line, false
+	return line
 }

@@ -92,7 +92,8 @@ func ofNearMisses() []badLine {
 func TestDashHintOnlyWhereThereAreArguments(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]bool{"advise --protocol dedup": false, "version -5": false,
-		"send-message 1 --xyzzy": true, "trace --xyzzy": true, "simulate --xyzzy": false, "plot -x": false} {
+		"send-message 1 -xyzzy": true, "trace -xyzzy": true, "send-message 1 --xyzzy": false, "trace --xyzzy": false,
+		"simulate --xyzzy": false, "plot -x": false} {
 		code, _, stderr := execute(t, strings.Fields(line)...)
 		assert.Equal(t, exit.Usage, code, line)
 		assert.Equal(t, want, strings.Contains(stderr, "put -- before"), stderr)
@@ -177,9 +178,9 @@ func ofMessages() []badLine {
 func ofNodes() []badLine {
 	return []badLine{
 		{"node 0", []string{"get-messages", "0"}, `invalid node "0"`, ""},
-		{"node -1", []string{"get-messages", "-1"}, "node IDs are positive", ""},
-		{"text -5", []string{"send-message", "1", "-5"}, "-5 is neither a flag nor a node ID",
-			"put -- before"},
+		{"node -1", []string{"get-messages", "-1"}, `invalid node "-1": it must be an ID from 1`, "gossip list-nodes"},
+		{"text -5 before a flag without its value", []string{"send-message", "1", "-5", "--topic"},
+			"flag needs an argument: --topic", ""},
 		{"node x", []string{"list-peers", "x"}, `invalid node "x"`, "gossip list-nodes"},
 		{"node 1.5", []string{"list-peers", "1.5"}, "invalid node", ""},
 		{"node +1", []string{"list-peers", "+1"}, "invalid node", ""},
@@ -210,7 +211,7 @@ func ofTopologies() []badLine {
 		{"probability without flag", []string{"start-network", "erdos", "0.3"}, "erdos takes no argument",
 			"set the edge probability with --edge-probability"},
 		{"negative parameter", []string{"start-network", "random", "-3"},
-			"-3 is neither a flag nor a parameter", ""},
+			"degree -3", ""},
 		{"flag of another kind", []string{"start-network", "circular", "--edge-probability", "0.5"},
 			"circular has no edge probability", "choose the topology erdos"},
 		{"flag not a number", []string{"start-network", "erdos", "--edge-probability", "x"},

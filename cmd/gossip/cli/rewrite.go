@@ -1,102 +1,91 @@
 package cli
 
 import (
-	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
+	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/lazyre"
 	"gossip/topology"
 )
 
-// joinSearchRuns rewrites judge --search RUNS as --search=RUNS, because the flag parser accepts an optional value only
-// after an equals sign.
-func joinSearchRuns(args []string) []string {
-	i := slices.Index(args, "--search")
-	if i < 0 || i+1 == len(args) {
-		return args
-	}
-	isFlagOfJudge := slices.Contains(args[:i], "judge") && !slices.Contains(args[:i], "--")
-	if !isFlagOfJudge {
-		return args
-	}
-
-	if _, err := strconv.Atoi(args[i+1]); err != nil { // the next word is not a number of runs
-		return args
-	}
-	return slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
-}
-
-// joinPlotFile rewrites --plot FILE as --plot=FILE, because the flag parser accepts an optional value only after
-// an equals sign. The word after --plot stays an argument if it has no file extension, or if the topology needs it
-// as its path, as in "start-network file --plot edges.txt".
-func joinPlotFile(root *cobra.Command, args []string) []string {
-	cmd, _, _ := root.Find(args)
-	plot := cmd.Flags().Lookup("plot")
-	hasOptionalValue := plot != nil && plot.NoOptDefVal != ""
-	if !hasOptionalValue {
-		return args
-	}
-
-	plotOption := regexp.MustCompile(`^(--plot|-[qv]*P)$`) // -P may be combined with -q or -v
-	fileName := regexp.MustCompile(`^[^-].*\.\pL+$`)       // not a flag, and ends in an extension
-	i := slices.IndexFunc(args, plotOption.MatchString)
-	if i < 0 || i+1 == len(args) || !fileName.MatchString(args[i+1]) {
-		return args
-	}
-
-	joined := slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
-	words := positionalArgs(cmd, joined)
-	topologyLacksPath := len(words) == 2 && words[1] == topology.File // only "start-network file" would remain
-	if topologyLacksPath {
-		return args
-	}
-	return joined
-}
-
-// positionalArgs returns the words of a command line that are not flags: the name of the command, and then its
-// arguments. It sets no flag.
-func positionalArgs(cmd *cobra.Command, args []string) []string {
-	var fs pflag.FlagSet
-	fs.SetInterspersed(true)
-	fs.SetOutput(io.Discard)
-	fs.AddFlagSet(cmd.Flags())
-	fs.AddFlagSet(cmd.InheritedFlags())
-
-	ignoreFlag := func(*pflag.Flag, string) error { return nil }
-	_ = fs.ParseAll(args, ignoreFlag) // errors are reported later, when cobra parses the command line
-	return fs.Args()
-}
-
-// allowNegative lets a command take a negative number such as -3 without a -- before it, if the command has called
-// syntax.MarkSignedArgument. It puts a space before the number, so that the flag parser does not mistake it for a
-// flag. It does the same for the arrow of a fault.
-func allowNegative(root *cobra.Command, args []string) []string {
-	cmd, _, _ := root.Find(args)
-	index, ok := syntax.SignedArgument(cmd)
-	if !ok {
-		return args
-	}
-
-	negative := regexp.MustCompile(`^-[\d.>]`)
-	firstArgument := slices.Index(args, cmd.Name()) + 1
-	earliest := firstArgument + index // flags may push the signed argument further to the right
-	args = slices.Clone(args)
-	for i := earliest; i < len(args); i++ {
-		if slices.Contains(args[:i], "--") { // after --, the parser looks for no more flags
-			break
+// rewriteForParser rewrites the convenient forms of flags that the flag parser does not accept. The result is still a
+// line that a user could have typed, so hints may show it.
+func rewriteForParser(root *cobra.Command, args []string) []string {
+	if len(args) > 1 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd) {
+		last := len(args) - 1 // the word that is being completed
+		typed := args[1:last]
+		if args[last-1] == "--topology" { // complete the word as an argument
+			typed = typed[:len(typed)-1]
 		}
-		name, followsFlag := strings.CutPrefix(args[i-1], "--")
-		flag := cmd.Flag(name)
-		isFlagValue := followsFlag && flag != nil && flag.NoOptDefVal == ""
-		if negative.MatchString(args[i]) && !isFlagValue {
-			args[i] = " " + args[i]
-		}
+		return slices.Concat(args[:1], rewriteForParser(root, typed), args[last:])
 	}
-	return args
+
+	typed := cmdline.Parse(root, args)
+	line := typed
+	for i := 0; i < len(line.Items); i++ {
+		line = expandFlagAlias(line, i)
+	}
+	for i := 0; i+1 < len(line.Items); i++ { // only now are all arguments known
+		line = joinOptionalValue(line, i)
+	}
+
+	if slices.Equal(line.Items, typed.Items) {
+		return args
+	}
+	return line.Words()
+}
+
+// fileName matches a word that does not begin with a dash, and ends in an extension.
+var fileName = lazyre.New(`^[^-].*\.\pL+$`)
+
+// joinOptionalValue rewrites item i and the next word if they are --plot FILE or --search RUNS. The flag parser accepts
+// an optional value only after an equals sign.
+func joinOptionalValue(line cmdline.Line, i int) cmdline.Line {
+	flag, next := line.Items[i], line.Items[i+1]
+	if flag.IsUnknown || flag.HasValue || !next.IsArgument() {
+		return line
+	}
+
+	rest := line.Remove(i + 1)
+	isValue := false
+	switch flag.Name {
+	case "plot":
+		topologyNeedsPath := slices.Equal(rest.ArgumentWords(), []string{topology.File}) // as in file --plot edges.txt
+		isValue = fileName().MatchString(next.Value) && !topologyNeedsPath
+	case "search":
+		_, err := strconv.Atoi(next.Value)
+		isValue = err == nil
+	}
+	if !isValue {
+		return line
+	}
+
+	joined := cmdline.Parse(line.Cmd, []string{flag.Flag + "=" + next.Value})
+	return rest.Replace(i, joined.Items...)
+}
+
+// separateArguments returns the words for the flag parser, which would take an argument such as -3 or -> for a flag.
+// If the line has such an argument, the flags come first, then --, and then the arguments.
+func separateArguments(root *cobra.Command, args []string) []string {
+	line := cmdline.Parse(root, args)
+	looksLikeFlag := func(item cmdline.Item) bool {
+		return item.IsArgument() && item.Value != "-" && strings.HasPrefix(item.Value, "-")
+	}
+	namesCommand := line.Cmd != root // a request for help or for completions names none
+	if !namesCommand || syntax.TakesProgram(line.Cmd) || !slices.ContainsFunc(line.Items, looksLikeFlag) {
+		return args
+	}
+
+	flags := line
+	flags.Items = slices.DeleteFunc(slices.Clone(line.Items), cmdline.Item.IsArgument)
+	flags.Rest = nil
+	if line.LacksLastValue { // the parser must report this, and not take -- for the value
+		return flags.Words()
+	}
+	return slices.Concat(flags.Words(), []string{"--"}, line.ArgumentWords())
 }

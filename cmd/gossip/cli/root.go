@@ -223,13 +223,6 @@ func prepare(c *running.Command, args []string) *cobra.Command {
 	complete.Prepare(root, args)
 
 	c.Args = rewriteForParser(root, args)
-	root.SetArgs(allowNegative(root, c.Args))
+	root.SetArgs(separateArguments(root, c.Args))
 	return root
-}
-
-// rewriteForParser rewrites the convenient forms of a command line that the flag parser does not accept.
-func rewriteForParser(root *cobra.Command, args []string) []string {
-	args = expandFlagAliases(root, args)
-	args = joinPlotFile(root, args)
-	return joinSearchRuns(args)
 }

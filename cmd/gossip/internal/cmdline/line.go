@@ -15,6 +15,8 @@ type Line struct {
 	Path  []string       // the words that name Cmd, as they were typed
 	Items []Item         // the flags and arguments, in their order
 	Rest  []string       // "--" and the words after it
+
+	LacksLastValue bool // the parsed words end with a flag that needs a value
 }
 
 // An Item is an argument, or a flag with its value.
@@ -93,6 +95,17 @@ func (l Line) Arguments() (indexes []int) {
 		}
 	}
 	return indexes
+}
+
+// ArgumentWords returns all arguments, including those after "--".
+func (l Line) ArgumentWords() (words []string) {
+	for _, i := range l.Arguments() {
+		words = append(words, l.Items[i].Value)
+	}
+	if len(l.Rest) > 0 {
+		words = append(words, l.Rest[1:]...)
+	}
+	return words
 }
 
 // Index returns the index of the first flag with a long name, or -1.

@@ -11,6 +11,11 @@ import (
 // Parse splits the words of a command line. It assumes that an unknown flag takes the next word as its value, unless
 // that word is a flag or the name of the command.
 func Parse(root *cobra.Command, words []string) Line {
+	commandFirst := split(root, words).Words() // a flag is known only after the name of its command
+	return split(root, commandFirst)
+}
+
+func split(root *cobra.Command, words []string) Line {
 	l := Line{Cmd: root}
 	for len(words) > 0 && words[0] != "--" {
 		word := words[0]
@@ -37,6 +42,7 @@ func Parse(root *cobra.Command, words []string) Line {
 			}
 		}
 		l.Items = append(l.Items, item)
+		l.LacksLastValue = needsValue && !item.HasValue
 	}
 
 	l.Rest = words
@@ -54,7 +60,11 @@ func (l Line) subcommand(word string) *cobra.Command {
 	return nil
 }
 
-func isFlag(word string) bool { return len(word) > 1 && word[0] == '-' }
+// isFlag reports whether a word is a flag. A negative number, such as -3 or -.5, is none, and neither is the arrow ->
+// of a fault.
+func isFlag(word string) bool {
+	return len(word) > 1 && word[0] == '-' && !strings.ContainsAny(word[1:2], "0123456789.>")
+}
 
 // parseFlag parses a word that begins with a dash. needsValue reports whether the flag is known to need a value.
 func parseFlag(cmd *cobra.Command, word string) (item Item, needsValue bool) {

@@ -26,6 +26,8 @@ func TestParseFindsFlagsAndValues(t *testing.T) {
 		"start --num-nodes -q":   "num-nodes=-q",
 		"-N start start":         "network=start",
 		"--odd start --even 2 3": "odd= even=2 =3",
+		"start -3 -.5 -> -n -1":  "=-3 =-.5 =-> num-nodes=-1",
+		"-n 5 start ring":        "num-nodes=5 =ring",
 		"start - -- -n 5":        "=-",
 	} {
 		line := Parse(testCommands(), strings.Fields(typed))

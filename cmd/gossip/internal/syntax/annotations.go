@@ -2,7 +2,6 @@ package syntax
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,8 +17,8 @@ const (
 	topologyAnnotation = "gossip_takes_topology"
 	// noNetworkAnnotation marks a command that does not act on a named network.
 	noNetworkAnnotation = "gossip_no_network"
-	// signedAnnotation holds the index of a command's argument that may be a negative number.
-	signedAnnotation = "gossip_signed_argument"
+	// programAnnotation marks a command that passes the words after -- to a program.
+	programAnnotation = "gossip_takes_program"
 	// exclusiveAnnotation holds groups of mutually exclusive flags, each as a list of names separated by spaces. A
 	// group is stored on its first flag, not on the command.
 	exclusiveAnnotation = "gossip_exclusive_flags"
@@ -44,16 +43,11 @@ func MarkNoNetwork(cmd *cobra.Command) { annotate(cmd, noNetworkAnnotation, "tru
 // UsesNetwork reports whether a command acts on a named network; see MarkNoNetwork.
 func UsesNetwork(cmd *cobra.Command) bool { return cmd.Annotations[noNetworkAnnotation] == "" }
 
-// MarkSignedArgument declares that the argument with the given index may be a negative number.
-func MarkSignedArgument(cmd *cobra.Command, index int) {
-	annotate(cmd, signedAnnotation, strconv.Itoa(index))
-}
+// MarkTakesProgram declares that the words after -- are not arguments of the command, but belong to a program.
+func MarkTakesProgram(cmd *cobra.Command) { annotate(cmd, programAnnotation, "true") }
 
-// SignedArgument returns the index that MarkSignedArgument declared, if any.
-func SignedArgument(cmd *cobra.Command) (index int, ok bool) {
-	index, err := strconv.Atoi(cmd.Annotations[signedAnnotation])
-	return index, err == nil
-}
+// TakesProgram reports whether MarkTakesProgram was called for a command.
+func TakesProgram(cmd *cobra.Command) bool { return cmd.Annotations[programAnnotation] != "" }
 
 // MarkExclusive declares that at most one of the named flags may be given.
 func MarkExclusive(cmd *cobra.Command, names ...string) {

@@ -69,33 +69,15 @@ var freeTextArgument = lazyre.New(`\b(TEXT|MESSAGE|KEY|TOPIC|ARGUMENT)\b`)
 
 // unknownFlagError returns the error for a flag that a command does not have.
 func unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
-	const dashHint = `put -- before an argument that begins with "-"`
 	hint := helppage.Hint(cmd, helppage.FlagNames(cmd.LocalFlags())...)
-	shorthands := unknown.GetSpecifiedShortnames() // the characters after a single dash; empty for a long flag
-
-	isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
-	if isNegativeNumber && takesArguments(cmd) {
-		what := "a node ID: node IDs are positive"
-		if TakesTopology(cmd) {
-			what = "a parameter: topology parameters cannot be negative"
-		}
-		return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
-	}
-
-	if freeTextArgument().MatchString(cmd.Use) {
-		hint += "\n" + dashHint
-	}
-
-	if shorthands == "" {
+	hasTwoDashes := unknown.GetSpecifiedShortnames() == ""
+	switch {
+	case hasTwoDashes:
 		hint = cmp.Or(explainUnknownFlag(cmd, unknown.GetSpecifiedName()), hint)
+	case freeTextArgument().MatchString(cmd.Use):
+		hint += "\n" + `put -- before an argument that begins with "-"`
 	}
 	return problem.Usagef("%v", unknown).WithHint(hint)
-}
-
-// takesArguments reports whether a command accepts arguments. It tries the command's check with one and with two dummy
-// arguments, since no command requires more than two.
-func takesArguments(cmd *cobra.Command) bool {
-	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
 }
 
 // explainUnknownFlag says what an unknown long flag may stand for, or returns "". It is the hint for a command line

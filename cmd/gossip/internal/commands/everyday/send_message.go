@@ -2,6 +2,7 @@ package everyday
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -74,7 +75,7 @@ func NewSendMessage(c *running.Command) *cobra.Command {
 		}, exit.NotRunning, exit.NoSuchNode),
 		Example: `  gossip send-message 1 "Hello World"
   gossip send-message 8 banana --relays 3 --wait
-  gossip send-message 1 -- "-5 degrees"
+  gossip send-message 1 -- "-x marks the spot"
   gossip send-message 1 banana --wait --coverage 99% --timeout 2s
   gossip send-message 1 "block 7" --topic blocks --wait
   gossip send-message 1 alarm --urgent
@@ -125,8 +126,9 @@ func (o *sendMessageOptions) parse(c *running.Command, given *pflag.FlagSet, arg
 
 	// The text "-" means standard input, unless it follows --, which makes it an ordinary message.
 	o.text = args[1]
-	dash := given.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
-	textFollowsDash := dash >= 0 && dash != len(args)
+	dash := given.ArgsLenAtDash()                 // how many arguments precede --; -1 if there is no --
+	hasTypedDash := slices.Contains(c.Args, "--") // the parser also gets a -- if the name of the node is like -3
+	textFollowsDash := hasTypedDash && dash >= 0 && dash != len(args)
 	o.readsInput = o.text == "-" && !textFollowsDash
 	return observe.CheckText(o.text)
 }

@@ -15,7 +15,6 @@ import (
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/netspec"
 	"gossip/cmd/gossip/internal/running"
-	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
@@ -79,7 +78,6 @@ If you give both a FAULT and link settings, --for clears only the FAULT.
 	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
 	cmd.ValidArgsFunction = complete.Fault(c, opts.links)
-	syntax.MarkSignedArgument(cmd, 1)
 	return cmd
 }
 

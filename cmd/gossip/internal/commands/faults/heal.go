@@ -12,7 +12,6 @@ import (
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
-	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -60,7 +59,6 @@ name the setting, as in gossip heal latency.
 		},
 	}
 	cmd.ValidArgsFunction = complete.ActiveFaults(c)
-	syntax.MarkSignedArgument(cmd, 1)
 	return cmd
 }
 

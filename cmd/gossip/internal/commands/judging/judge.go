@@ -8,6 +8,7 @@ import (
 
 	"gossip/cmd/gossip/internal/complete"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/problem"
 	"gossip/internal/judge"
 )
@@ -74,6 +75,7 @@ search, --recovery defaults to 1m, and --timeout to 30s.
 	}
 
 	o.addFlags(cmd, c)
+	syntax.MarkTakesProgram(cmd)
 	cmd.AddCommand(newJudgeTestCommand(c))
 	return cmd
 }

@@ -93,6 +93,7 @@ the differences from Maelstrom.
 	}
 	cmd.Flags().SortFlags = false
 	m.addFlags(cmd, c)
+	syntax.MarkTakesProgram(cmd)
 	return cmd
 }
 

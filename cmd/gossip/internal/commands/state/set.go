@@ -67,7 +67,7 @@ node later is deleted too, as long as the node keeps the record of the deletion 
 
 // NewAdd returns the command add.
 func NewAdd(c *running.Command) *cobra.Command {
-	cmd := newWriteCommand(c, &cobra.Command{
+	return newWriteCommand(c, &cobra.Command{
 		Use:   "add KEY AMOUNT",
 		Short: "Add to a counter in the shared state",
 		Long: `
@@ -76,8 +76,6 @@ nodes are all counted. To add a node, use gossip add-node.`,
 		Example: "  gossip add visits 5 --node 2\n  gossip add stock -3",
 		Args:    syntax.Wants("a key", "an amount"),
 	})
-	syntax.MarkSignedArgument(cmd, 1)
-	return cmd
 }
 
 // NewAddElement returns the command add-element.

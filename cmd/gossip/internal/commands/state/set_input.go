@@ -49,7 +49,6 @@ that computes a median reads the inputs only when the nodes start, and refuses t
 		},
 	}
 
-	syntax.MarkSignedArgument(cmd, 0)
 	node.addTo(c, cmd)
 	return cmd
 }
