@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/files/graphfile"
 	"gossip/internal/files/table"
 )
 
@@ -103,14 +104,19 @@ func (g *Graph) disconnectedError(path string) error {
 		remark = " (" + g.file.Remark + ")"
 	}
 
-	err := fmt.Errorf("%s is not connected: it has %d components, which contain the nodes %s%s",
+	message := fmt.Sprintf("%s is not connected: it has %d components, which contain the nodes %s%s",
 		path, len(parts), list, remark)
-	return &hintedError{err, g.disconnectedHint(largest)}
+	if hint := g.misreadHint(); hint != "" { // --largest-component would hide the only sign of the mistake
+		return &hintedError{errors.New(message), hint}
+	}
+
+	hint := fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
+		"or add edges between them", largest, g.n)
+	return &hintedError{graphfile.DisconnectedError(message), hint}
 }
 
-// disconnectedHint returns the next step for a graph whose largest component has the given number of nodes. If the file
-// may have been misread, the hint does not name --largest-component, which would hide the only sign of that.
-func (g *Graph) disconnectedHint(largest int) string {
+// misreadHint returns the next step for a disconnected graph whose file may have been misread, and otherwise "".
+func (g *Graph) misreadHint() string {
 	switch {
 	case g.EdgeCount() == 0:
 		return `the file has no edges; use a file with one edge per line, such as "1 2"`
@@ -119,8 +125,7 @@ func (g *Graph) disconnectedHint(largest int) string {
 	case g.isDoubtful:
 		return "check that the file is complete and was read as you meant it, or add edges between the components"
 	}
-	return fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
-		"or add edges between them", largest, g.n)
+	return ""
 }
 
 // FileInfo says how a graph differs from the text of the file that it was read from.

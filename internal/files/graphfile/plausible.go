@@ -132,3 +132,8 @@ func (t *textTable) findFraction(newNodes []textEntry, line int) {
 func isFractionalName(text string) bool {
 	return isPlainNumber(text) && strings.ContainsAny(text, ".-") && !isID(text)
 }
+
+// A DisconnectedError says that a graph has several components, although nothing suggests that its file was misread.
+type DisconnectedError string
+
+func (e DisconnectedError) Error() string { return string(e) }

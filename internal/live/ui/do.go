@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"net/http"
 	"os"
@@ -30,43 +31,71 @@ func (o Options) do(r *http.Request) (string, error) {
 	return o.runCommand(r.Context(), words)
 }
 
-// runCommand runs the gossip program on the page's network, and returns its output. The command "fault" may run for
-// a long time, so for it runCommand returns only the first line, which says how the fault began.
+// runCommand runs the gossip program on the page's network. It returns the result, followed by the notes and warnings.
+// The command "fault" may run for a long time, so for it runCommand returns when the fault has begun.
 func (o Options) runCommand(ctx context.Context, words []string) (string, error) {
 	isFault := words[0] == "fault"
 	if isFault {
 		ctx = context.WithoutCancel(ctx) // the command must outlive the request in order to end the fault later
 	}
 
-	command := exec.CommandContext(ctx, o.StateDir.Executable, words...)
-	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
-	command.Env = append(os.Environ(), "GOSSIP_STATE_DIR="+o.StateDir.Path, "GOSSIP_NETWORK="+o.Network)
-	out, err := command.StdoutPipe()
+	// With a file instead of a second pipe, all that the command wrote before a line of its result can be read at once.
+	stderr, err := os.CreateTemp("", "gossip-stderr-")
 	if err != nil {
 		return "", err
 	}
-	command.Stderr = command.Stdout
+	defer os.Remove(stderr.Name())
+	defer stderr.Close()
+
+	command := exec.CommandContext(ctx, o.StateDir.Executable, words...)
+	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
+	command.Env = append(os.Environ(), "GOSSIP_STATE_DIR="+o.StateDir.Path, "GOSSIP_NETWORK="+o.Network)
+	command.Stderr = stderr
+	result, err := readResult(command, isFault)
+
+	remarks, _ := os.ReadFile(stderr.Name()) // the outcome is worth reporting even without them
+	if errors.As(err, new(*exec.ExitError)) && len(remarks) > 0 {
+		return "", commandError(string(remarks))
+	}
+	return result + string(remarks), err
+}
+
+// readResult runs a command, and returns its standard output. With firstLineOnly, it returns as soon as there is a
+// line, and lets the command run to its end in the background.
+func readResult(command *exec.Cmd, firstLineOnly bool) (string, error) {
+	if !firstLineOnly {
+		result, err := command.Output()
+		return string(result), err
+	}
+
+	stdout, err := command.StdoutPipe()
+	if err != nil {
+		return "", err
+	}
 	if err := command.Start(); err != nil {
 		return "", err
 	}
 
-	lines := bufio.NewReader(out)
-	firstLine, err := lines.ReadString('\n')
-	faultHasBegun := isFault && err == nil && !strings.HasPrefix(firstLine, "error: ")
-	if faultHasBegun {
-		go func() { // let the command run to its end in the background
-			_, _ = io.Copy(io.Discard, lines)
-			_ = command.Wait()
-		}()
-		return firstLine, nil
+	line, err := bufio.NewReader(stdout).ReadString('\n')
+	if err != nil { // the command has ended without a result
+		return line, command.Wait()
 	}
+	go func() {
+		_, _ = io.Copy(io.Discard, stdout)
+		_ = command.Wait()
+	}()
+	return line, nil
+}
 
-	rest, _ := io.ReadAll(lines)
-	output := firstLine + string(rest)
-	if err := command.Wait(); err != nil {
-		// A command that fails writes "error: TEXT", and perhaps "hint: HINT".
-		text, hint, _ := strings.Cut(strings.TrimPrefix(output, "error: "), "hint: ")
-		return "", problem.Usagef("%s", strings.TrimSpace(text)).WithHint(strings.TrimSpace(hint))
+// commandError converts the standard error of a failed command to an error. It removes the labels of text.WriteError.
+func commandError(stderr string) error {
+	var message, hint string
+	for line := range strings.Lines(stderr) {
+		if advice, isHint := strings.CutPrefix(line, "hint: "); isHint {
+			hint += advice
+		} else {
+			message += strings.TrimPrefix(line, "error: ")
+		}
 	}
-	return output, nil
+	return problem.Usagef("%s", strings.TrimSpace(message)).WithHint(strings.TrimSpace(hint))
 }

@@ -108,11 +108,16 @@ type invalidValue struct{ text, noun string }
 
 func (e *invalidValue) Error() string { return fmt.Sprintf("%q is not %s", e.text, e.noun) }
 
-// withoutValue shortens an invalidValue error to "it must be ..." if the invalid value is the whole text, because the
+// A WholeValueError says what a text must be, and does not quote that text.
+type WholeValueError struct{ noun string }
+
+func (e *WholeValueError) Error() string { return "it must be " + e.noun }
+
+// withoutValue shortens an invalidValue error to a WholeValueError if the invalid value is the whole text, because the
 // caller quotes that text already. If the value is only a part of a list or a range, the error keeps naming it.
 func withoutValue(err error, text string) error {
 	if bad, ok := errors.AsType[*invalidValue](err); ok && bad.text == text {
-		return errors.New("it must be " + bad.noun)
+		return &WholeValueError{bad.noun}
 	}
 	return err
 }

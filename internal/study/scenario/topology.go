@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -143,9 +144,7 @@ func (s *Scenario) argumentAxis(kind topology.Kind, args []string) (Axis, error)
 	list := s.clarify("topology "+args[0]+" ", args[1], topologyParamDomain(param))
 	axis, err := NewAxis(topologyParamName(param.Name), list, topologyParamDomain(param))
 	if err != nil {
-		// If the whole argument is one invalid value, Domain.Parse only says "it must be ...". Its other errors
-		// already show the value.
-		if strings.HasPrefix(err.Error(), "it must be") {
+		if errors.As(err, new(*settings.WholeValueError)) { // the other errors show the value already
 			err = fmt.Errorf("%w, not %q", err, args[1])
 		}
 		return axis, problem.Usagef("%s: %s: %v", topology.UsualName(kind.Name), text.Words(param.Name), err).

@@ -2,12 +2,13 @@ package form
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
-	"gossip/internal/base/problem"
+	"gossip/internal/files/graphfile"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
@@ -287,12 +288,16 @@ func withTopology(settings url.Values, value string) url.Values {
 }
 
 // needsLargestComponent reports whether the topology "file PATH" is valid only with --largest-component. It is
-// false if the error does not suggest that flag, because the file may then have been misread.
+// false if the file may have been misread.
 func needsLargestComponent(fileTopology string) bool {
-	whole := url.Values{"topology": {fileTopology}}
-	largest := with(whole, "largest-component", "true")
-	isSuggested := strings.Contains(problem.HintOf(Check(whole)), "--largest-component")
-	return isSuggested && Check(largest) == nil
+	words := scenario.SplitTopology(fileTopology)
+	if len(words) != 2 {
+		return false
+	}
+
+	largest := url.Values{"topology": {fileTopology}, "largest-component": {"true"}}
+	_, err := graphsFor(largest).Generate(topology.Spec{Kind: topology.File, Path: words[1]})
+	return errors.As(err, new(graphfile.DisconnectedError)) && Check(largest) == nil
 }
 
 // graphFlags returns the flags that apply to only one kind of topology.
