@@ -7,11 +7,12 @@ import (
 	"strconv"
 	"testing"
 
-	"gossip/internal/base/problem"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 )
 
 func TestAddNode(t *testing.T) {
@@ -105,7 +106,7 @@ func TestAddNodeWhereNoneAnswers(t *testing.T) {
 		require.ErrorAs(t, err, &failure)
 		assert.Equal(t, problem.TimedOut, failure.Kind)
 		assert.ErrorContains(t, err, "no node of network")
-		assert.Contains(t, failure.Hint, "gossip list-nodes")
+		assert.Contains(t, failure.Commands, text.ListNodes())
 	}
 	assert.Len(t, network.Record().Nodes, 2)
 }

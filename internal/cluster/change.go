@@ -57,14 +57,13 @@ func (n *Network) update(ctx context.Context, do func() error) error {
 // invalidPeersError refuses a change because the recorded peers have failed record.Network.CheckPeers with err.
 func (n *Network) invalidPeersError(err error) error {
 	name := n.record.Network
-	stop := "run gossip stop-network -N " + name + ", then"
-	hint := stop + " start the network again"
+	hint := "stop the network, and then start it again"
 	if n.record.Durable { // a new start would lack its data
-		hint = n.dir.AbandonHint(stop)
+		hint = n.dir.AbandonHint("stop the network, and then")
 	}
 	return &problem.Error{Kind: problem.Failed, Err: err,
 		Text: fmt.Sprintf("nothing was changed: network %q has no valid record of its links", name),
-		Hint: hint}
+		Hint: hint, Commands: []problem.Command{StopCommand("to stop it", name)}}
 }
 
 // reconcile completes the changes in the state file that were not carried out, because a command was killed or
@@ -72,7 +71,7 @@ func (n *Network) invalidPeersError(err error) error {
 // error that the network was stopped.
 func (n *Network) reconcile(ctx context.Context) error {
 	if n.record.Stopping {
-		return cmp.Or(n.endNodes(ctx), n.endedError("was stopped"))
+		return cmp.Or[error](n.endNodes(ctx), n.endedError("was stopped"))
 	}
 
 	if n.record.Changing {
@@ -125,9 +124,8 @@ func (n *Network) revert(ctx context.Context, before record.Network, cause error
 	defer cancel()
 	if _, err := n.inform(undoCtx, n.notInformed()); err != nil {
 		notReverted := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
-		return &problem.Error{Kind: problem.KindOf(cause), Err: cause,
-			Text: fmt.Sprintf("the change failed and could not be rolled back at %s", text.Nodes(notReverted)),
-			Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
+		return problem.Wrap(cause, "the change failed and could not be rolled back at %s", text.Nodes(notReverted)).
+			WithAdvice(problem.Offer("to see which nodes answer", "list-nodes"))
 	}
 	return nothingChanged(ctx, cause)
 }

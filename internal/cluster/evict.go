@@ -2,11 +2,11 @@ package cluster
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 )
 
@@ -28,9 +28,8 @@ func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 		return nil
 	}
 
-	return nothingChanged(ctx, &problem.Error{Kind: problem.TimedOut,
-		Text: "no other node answers, so the tokens of the node cannot be released",
-		Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)})
+	err := problem.Newf(problem.TimedOut, "no other node answers, so the tokens of the node cannot be released")
+	return nothingChanged(ctx, err.WithCommand(text.ListNodes()))
 }
 
 // evict releases the tokens of a node whose process has ended. Usually the node has announced its own departure. But

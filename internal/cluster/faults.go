@@ -41,7 +41,7 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	isSlow := func(c fault.Change) bool { return c.Kind == fault.Slow }
 	if slices.ContainsFunc(line, isSlow) && n.record.LongestLatency() == 0 {
 		return nil, problem.Usagef("a slow fault multiplies the latency, but the links have none").
-			WithHint("add latency first, for example with gossip fault --latency 50ms")
+			Offer("add a latency first, for example", "fault", "--latency", "50ms")
 	}
 	return line[len(existing):], nil
 }
@@ -178,7 +178,7 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 		survives := func(id int) bool { return n.Alive(id) && !next.InFault(fault.Down, id) }
 		if !slices.ContainsFunc(n.record.IDs(), survives) {
 			return problem.Usagef("this would leave no node alive").
-				WithHint("gossip stop-network stops all nodes; gossip fault 'pause all' suspends them")
+				WithHint("stop-network ends all nodes").Offer("to suspend them instead", "fault", "pause all")
 		}
 
 		signaled := slices.Concat(crashed, paused, resumed)

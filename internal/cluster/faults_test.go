@@ -240,7 +240,7 @@ func TestRunFaultsUndoesWhatItBegan(t *testing.T) {
 
 	_, err = network.Heal(t.Context(), "pause-9")
 	require.ErrorIs(t, err, problem.Invalid)
-	assert.Equal(t, "gossip faults lists the active faults", problem.HintOf(err))
+	assert.Equal(t, problem.Offer("to list the active faults", "faults"), problem.AdviceOf(err))
 	_, err = network.Timeline(planOf(t, "slow 2 by 3"), 1)
 	require.ErrorIs(t, err, problem.Invalid)
 }
@@ -287,7 +287,7 @@ func TestHealWithoutAPort(t *testing.T) {
 	taken := testenv.Listen(t, addr)
 	_, err := network.Heal(ctx)
 	require.ErrorIs(t, err, problem.Busy)
-	assert.Equal(t, "run gossip heal again when the port is free", problem.HintOf(err))
+	assert.Equal(t, "repeat the command when the port is free", problem.HintOf(err))
 	assert.Len(t, lab.processes(), 2)
 	require.NoError(t, taken.Close())
 	testenv.BecomesFree(t, addr)

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -119,12 +118,14 @@ func (n *Network) unknownFaultError(unknown string, args []string) error {
 	kind, _, _ := strings.Cut(unknown, " ")
 	id, _ := text.ParseNode(unknown)
 
-	var lines []string
+	err := problem.Usagef("there is no fault %q", unknown)
 	for _, f := range n.record.Faults {
 		if strings.HasPrefix(f.Text, kind+" ") || slices.Contains(f.Nodes, id) {
-			lines = append(lines, "to clear "+f.Quoted()+":", "gossip heal "+f.Name)
+			err = err.Offer("to clear "+f.Quoted(), "heal", f.Name)
 		}
 	}
-	hint := cmp.Or(strings.Join(lines, "\n"), "gossip faults lists the active faults")
-	return problem.Usagef("there is no fault %q", unknown).WithHint(hint)
+	if err.Commands == nil {
+		return err.Offer("to list the active faults", "faults")
+	}
+	return err
 }

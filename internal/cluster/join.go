@@ -93,9 +93,8 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 	// Only a node that replies can get a new peer.
 	replying := slices.DeleteFunc(nodes, func(node NodeInfo) bool { return node.State != NodeRunning })
 	if len(replying) == 0 {
-		return nil, &problem.Error{Kind: problem.TimedOut,
-			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", n.record.Network),
-			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)}
+		return nil, problem.Newf(problem.TimedOut, "no node of network %q answers; nothing was changed",
+			n.record.Network).WithCommand(text.ListNodes())
 	}
 
 	random := rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID)))

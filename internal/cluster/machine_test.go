@@ -7,7 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/test/testenv"
@@ -42,7 +44,7 @@ func (l lab) assertLeftAlone(t *testing.T, where string) {
 	assert.NotErrorIs(t, err, problem.NotRunning)
 	assert.ErrorContains(t, l.Stop(ctx, l.name), where)
 	var warning string
-	l.Warn = func(text string) { warning = text }
+	l.Warn = func(n note.Note) { warning = n.Text }
 	stopped, err := l.StopAll(ctx)
 	assert.NoError(t, err)
 	assert.Empty(t, stopped)
@@ -90,7 +92,7 @@ func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
 	require.NoError(t, lab.startAs(t, onLogin2).Kill([]int{1, 2}))
 	lab.assertLeftAlone(t, "it was started on login2, and may still run there")
 	_, err := lab.Open(lab.name)
-	assert.Contains(t, problem.HintOf(err), "gossip stop-network --forget -N "+lab.name)
+	assert.Contains(t, text.Target{}.Hint(problem.AdviceOf(err)), "gossip stop-network --forget -N "+lab.name)
 
 	machine, err := lab.Forget(t.Context(), lab.name)
 	require.NoError(t, err)

@@ -15,8 +15,7 @@ func (n *Network) checkStatic() error {
 	}
 	return problem.Usagef("the nodes of network %q choose their own peers, with the membership %s",
 		n.record.Network, n.record.Membership).
-		WithHint(
-			"use gossip fault to break links; to set links manually, start a network without --membership")
+		WithHint("the command fault breaks links; to set links manually, start a network without --membership")
 }
 
 // awaitJoined waits until the given nodes have found their peers. It fails if ctx ends, or if a user's code has

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"slices"
 
@@ -65,7 +64,7 @@ func (d StateDir) Open(network string) (*Network, error) {
 			return nil, dir.LockedError() // it is being started
 		}
 		releaseErr := d.releaseEnded(network) // a killed start may have left something on other hosts
-		return nil, cmp.Or(releaseErr, notRunning(network, "no network named %q is running", network))
+		return nil, cmp.Or[error](releaseErr, notRunning("no network named %q is running", network))
 	}
 	if _, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); isElsewhere && busy {
 		return nil, dir.LockedError() // it may be being resumed here
@@ -127,32 +126,29 @@ func (n *Network) canSendPending() bool {
 func (n *Network) noteEnd() error {
 	name := n.record.Network
 	if n.record.WasStopped() {
-		return cmp.Or(n.stateDir.releaseEnded(name), n.endedError("was stopped"))
+		return cmp.Or[error](n.stateDir.releaseEnded(name), n.endedError("was stopped"))
 	}
 
 	died := n.endedError("is not running: its processes have exited, although it was not stopped")
 	if len(n.record.Hosts) > 0 {
 		// The end is not recorded, because it is not certain. A slice counts as ended if its host refuses connections,
 		// but a firewall can also refuse connections to a slice that still runs.
-		return problem.WithHint(died, "gossip stop-network -N "+name+" releases its hosts\n"+
-			problem.HintOf(died))
+		return died.WithCommand(StopCommand("to release its hosts", name))
 	}
 	n.stateDir.markDied(name)
-	return cmp.Or(n.stateDir.releaseEnded(name), died)
+	return cmp.Or[error](n.stateDir.releaseEnded(name), died)
 }
 
 // endedError returns the NotRunning error for this network. how completes the sentence that begins with its name.
-func (n *Network) endedError(how string) error {
-	err := notRunning(n.record.Network, "network %q %s", n.record.Network, how)
+func (n *Network) endedError(how string) *problem.Error {
 	if n.record.Durable {
-		return problem.WithHint(err, resumeHint(n.record.Network))
+		return problem.Newf(problem.NotRunning, "network %q %s", n.record.Network, how).WithCommand(ResumeCommand())
 	}
-	return err
+	return notRunning("network %q %s", n.record.Network, how)
 }
 
-func notRunning(network, format string, args ...any) error {
-	return &problem.Error{Kind: problem.NotRunning, Text: fmt.Sprintf(format, args...),
-		Hint: "gossip start-network -N " + network}
+func notRunning(format string, args ...any) *problem.Error {
+	return problem.Newf(problem.NotRunning, format, args...).Offer("to start it", "start-network")
 }
 
 // Reload opens the network again with its current record. If the network was stopped, the error is NotRunning, even
@@ -220,7 +216,7 @@ func (n *Network) Unreachable(id int) bool { return n.checkReachable(id) != nil 
 func (n *Network) reloadRecord() error {
 	now, err := n.stateDir.read(n.record.Network)
 	if errors.Is(err, fs.ErrNotExist) {
-		return notRunning(n.record.Network, "network %q was stopped", n.record.Network)
+		return notRunning("network %q was stopped", n.record.Network)
 	}
 	if err != nil {
 		return err

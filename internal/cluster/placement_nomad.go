@@ -90,8 +90,8 @@ func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Dur
 func (n *Network) saveLogsOfJob(ctx context.Context) {
 	n.awaitSlices(ctx, untilListening)
 	for _, err := range n.copyLogs(ctx) {
-		if ctx.Err() == nil && n.stateDir.Warn != nil {
-			n.stateDir.Warn("some logs could not be fetched, and Nomad deletes them with the job: " + err.Error())
+		if ctx.Err() == nil {
+			n.stateDir.warnf("some logs could not be fetched, and Nomad deletes them with the job: %v", err)
 		}
 	}
 }

@@ -38,15 +38,15 @@ func (d StateDir) release(ctx context.Context, network string) error {
 // releaseError returns the error for hosts that could not be released, with hints on how to retry or give up.
 func releaseError(dir statedir.NetworkDir, onNomad bool, err error) error {
 	network := dir.Network
-	retry := "retry with gossip stop-network -N " + network
+	retry := StopCommand("to retry", network)
 	if !onNomad {
 		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
-			WithHint(dir.AbandonHint(retry + "; if the hosts are permanently gone,"))
+			WithHint(dir.AbandonHint("if the hosts are permanently gone,")).WithCommand(retry)
 	}
 
-	abandon := dir.AbandonHint(retry + "; if the job and the key, or the whole cluster, are gone,")
+	abandon := dir.AbandonHint("if the job and the key, or the whole cluster, are gone,")
 	return problem.Wrap(err, "network %q may still have its job or its key on Nomad", network).
-		WithHint(joinHints(problem.HintOf(err), abandon))
+		WithHint(joinHints(problem.HintOf(err), abandon)).WithCommand(retry)
 }
 
 // withLeftovers combines the error of a failed start with the error from releasing its hosts. The result has their
@@ -56,6 +56,8 @@ func withLeftovers(startErr, releaseErr error) error {
 		Kind: problem.KindOf(startErr),
 		Text: errors.Join(startErr, releaseErr).Error(),
 		Hint: joinHints(problem.HintOf(startErr), problem.HintOf(releaseErr)),
+
+		Commands: problem.AdviceOf(releaseErr).Commands,
 	}
 }
 

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -125,7 +124,7 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (loss host.Loss, _
 	next.EndOutage(id)
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
-		return loss, problem.WithHint(nothingChanged(ctx, err), n.restartHint(id, err))
+		return loss, problem.WithAdvice(nothingChanged(ctx, err), n.restartAdvice(id, err))
 	}
 
 	l.progress = n.handoverProgress(id)
@@ -147,17 +146,17 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (loss host.Loss, _
 	return loss, err
 }
 
-// restartHint says what to do if the launch of a node's new process could not begin.
-func (n *Network) restartHint(id int, err error) string {
+// restartAdvice says what to do if the launch of a node's new process could not begin.
+func (n *Network) restartAdvice(id int, err error) problem.Advice {
 	switch {
 	case slice.HasEnded(err) && n.record.Job != nil:
-		return problem.HintOf(err) // only Nomad can restart the slice
+		return problem.AdviceOf(err) // only Nomad can restart the slice
 	case slice.HasEnded(err):
-		return fmt.Sprintf("restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
-	case problem.KindOf(err) == problem.Failed && problem.HintOf(err) != "":
-		return problem.HintOf(err) // the cause will not pass, unlike a busy port or a timeout
+		return problem.Advice{Hint: "restart that slice, or replace the node with remove-node and add-node"}
+	case problem.KindOf(err) == problem.Failed && !problem.AdviceOf(err).IsEmpty():
+		return problem.AdviceOf(err) // the cause will not pass, unlike a busy port or a timeout
 	}
-	return fmt.Sprintf("retry with gossip restart-node %d", id)
+	return problem.Offer("to retry", "restart-node", id)
 }
 
 // startAgain starts new processes for dead nodes, all of them or none. It leaves live nodes alone.
@@ -171,7 +170,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	next := n.record.Clone()
 	l, err := n.bind(ctx, &next, dead)
 	if errors.Is(err, problem.Busy) {
-		return problem.WithHint(err, "run gossip heal again when the port is free")
+		return problem.WithHint(err, "repeat the command when the port is free")
 	}
 	if err != nil {
 		return err

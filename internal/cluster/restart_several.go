@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -56,8 +55,8 @@ func (n *Network) restartOrder(ids []int) []int {
 // failedHandoverError says that the nodes in left are not restarted, because the handover of the node id has failed.
 func failedHandoverError(id int, left []int) error {
 	list := strings.ReplaceAll(text.Ranges(left), " ", "")
-	return &problem.Error{Kind: problem.Failed,
-		Text: fmt.Sprintf("stopped before %s, because the handover of node %d failed", text.Nodes(left), id),
-		Hint: "further restarts may lose more; check the links with gossip list-nodes, and then go on with:\n" +
-			"gossip restart-node " + list}
+	return problem.Newf(problem.Failed, "stopped before %s, because the handover of node %d failed",
+		text.Nodes(left), id).
+		Offer("further restarts may lose more, so check the links", "list-nodes").
+		Offer("to go on", "restart-node", list)
 }

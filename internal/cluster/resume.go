@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -123,18 +122,19 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 	case errors.Is(err, fs.ErrNotExist):
 		d.dirOf(network).RemoveIfUnused()
 		reason := fmt.Sprintf("there is no network %q to resume", network)
-		return nil, d.nothingToResume(network, reason, "gossip list-networks")
+		return nil, d.nothingToResume(network, reason, problem.NewCommand("to list the networks", "list-networks"))
 	case err != nil:
 		return nil, nameTaken(err)
 	}
 
 	if err := n.ensureEnded(ctx); err != nil {
-		return nil, problem.WithHint(err, "gossip restart-node restarts single nodes; to resume the whole "+
-			"network, first run gossip stop-network -N "+network)
+		return nil, problem.WithHint(err, "restart-node restarts single nodes").
+			WithCommand(StopCommand("to resume the whole network, stop it first", network))
 	}
 	if !n.record.Durable {
 		reason := fmt.Sprintf("network %q cannot be resumed: it was started without --durable", network)
-		return nil, d.nothingToResume(network, reason, "gossip start-network --durable -N "+network)
+		start := problem.NewCommand("to start one that can", "start-network", "--durable")
+		return nil, d.nothingToResume(network, reason, start)
 	}
 	if err := n.record.CheckPeers(); err != nil {
 		return nil, problem.Wrap(err, "network %q cannot be resumed", network).
@@ -144,22 +144,21 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 }
 
 // nothingToResume returns the error for a name without a durable network. If networks were set aside from that name,
-// the error names them, and their commands replace the given hint.
-func (d StateDir) nothingToResume(network, reason, hint string) error {
+// the error names them, and their commands replace the given one.
+func (d StateDir) nothingToResume(network, reason string, otherwise problem.Command) error {
 	aside := d.SetAsideFrom(network)
 	if len(aside) == 0 {
-		return &problem.Error{Kind: problem.NotRunning, Text: reason, Hint: hint}
+		return problem.Newf(problem.NotRunning, "%s", reason).WithCommand(otherwise)
 	}
 
 	var quoted []string
-	lines := []string{"to start an empty network instead, replace --resume with --durable; to resume the data:"}
+	var commands []problem.Command
 	for _, name := range aside {
 		quoted = append(quoted, strconv.Quote(name))
-		lines = append(lines, d.resumeCommand(name))
+		commands = append(commands, resumeAsideCommand("to resume the data", name))
 	}
-	return &problem.Error{Kind: problem.NotRunning,
-		Text: fmt.Sprintf("%s; its earlier data was set aside as %s", reason, text.And(quoted)),
-		Hint: strings.Join(lines, "\n")}
+	return problem.Newf(problem.NotRunning, "%s; its earlier data was set aside as %s", reason, text.And(quoted)).
+		WithHint("to start an empty network instead, replace --resume with --durable").WithCommand(commands...)
 }
 
 // adoptSaved copies the peers and topics that the nodes of an ended network have saved into the state file. The new
@@ -220,8 +219,4 @@ func (n *Network) movePorts(origin int) {
 	for i := range n.record.Nodes {
 		n.record.Nodes[i].Addr = ""
 	}
-}
-
-func resumeHint(network string) string {
-	return "gossip start-network --resume -N " + network + " resumes it"
 }

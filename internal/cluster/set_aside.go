@@ -6,13 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
@@ -63,7 +62,7 @@ func (n *Network) finishReplacing(ctx context.Context) error {
 // finishReplacingOrWarn is finishReplacing for a command that succeeds in any case.
 func (n *Network) finishReplacingOrWarn(ctx context.Context) {
 	if err := n.finishReplacing(ctx); err != nil {
-		n.stateDir.warnf("%v; gossip list-networks tries again", err)
+		n.stateDir.warnf("%v; list-networks tries again", err)
 	}
 }
 
@@ -114,8 +113,16 @@ func (n *Network) setAside(ctx context.Context, earlier *Network) error {
 		started := time.Unix(0, older.record.CreatedNS).Format(time.DateTime)
 		n.stateDir.warnf("the older network %q, started at %s, was deleted to free its name", name, started)
 	}
-	n.stateDir.warnf("the earlier network %q and its data were set aside as %q, until the next one with data takes "+
-		"its place; to resume it, run: %s", n.record.Network, name, n.resumeAsideCommand(earlier, name))
+
+	purpose := "to resume it"
+	mayShareSlices := len(n.record.Hosts) > 0 && n.record.Job == nil && len(earlier.record.Hosts) > 0
+	if mayShareSlices { // a slice runs one network at a time
+		purpose = "to resume it, stop the new network, and run"
+	}
+	warning := note.Warningf("the earlier network %q and its data were set aside as %q, until the next one with data "+
+		"takes its place", n.record.Network, name)
+	warning.Command = new(resumeAsideCommand(purpose, name))
+	n.stateDir.warn(warning)
 	return nil
 }
 
@@ -168,30 +175,6 @@ func (n *Network) canMoveTo(dir statedir.NetworkDir, status record.DataStatus) (
 	return there, status == record.DataSaved
 }
 
-// resumeAsideCommand returns the command line that resumes the network that n has displaced, under its new name.
-func (n *Network) resumeAsideCommand(earlier *Network, name string) string {
-	command := n.stateDir.resumeCommand(name)
-	mayShareSlices := len(n.record.Hosts) > 0 && n.record.Job == nil && len(earlier.record.Hosts) > 0
-	if mayShareSlices { // a slice runs one network at a time
-		return "gossip stop-network -N " + n.record.Network + n.stateDir.flag() + "; " + command
-	}
-	return command
-}
-
-// resumeCommand returns the command line that resumes a network whose ports another network may have taken.
-func (d StateDir) resumeCommand(network string) string {
-	return "gossip start-network --resume -N " + network + " --ports-origin 0" + d.flag()
-}
-
-// flag returns the flag that selects this directory, after a space. It returns "" for the default directory.
-func (d StateDir) flag() string {
-	defaultRoot, _ := statedir.DefaultRoot(os.Getenv)
-	if d.Path == defaultRoot && os.Getenv("GOSSIP_STATE_DIR") == "" {
-		return ""
-	}
-	return " --state-dir " + text.ShellWord(d.Path)
-}
-
 // SetAsideFrom lists the networks that were set aside from a name, and have not been resumed since.
 func (d StateDir) SetAsideFrom(network string) []string {
 	names, _ := statedir.Networks(d.Path)
@@ -200,10 +183,4 @@ func (d StateDir) SetAsideFrom(network string) []string {
 		other, err := d.read(name)
 		return err != nil || other.record.SetAsideFrom != network
 	})
-}
-
-func (d StateDir) warnf(format string, args ...any) {
-	if d.Warn != nil {
-		d.Warn(fmt.Sprintf(format, args...))
-	}
 }

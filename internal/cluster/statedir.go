@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"gossip/internal/base/note"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
@@ -20,7 +21,7 @@ type StateDir struct {
 
 	// Warn, unless nil, is called with what the user must know although the call succeeds, such as that the backup of a
 	// damaged state file was read, or that a network was set aside.
-	Warn func(text string)
+	Warn func(note.Note)
 
 	// Progress, unless nil, is called repeatedly with a line of text while nodes hand over or fetch their data, and
 	// with "" when they are done.
@@ -38,7 +39,8 @@ type StateDir struct {
 
 // dirOf returns the directory of a network.
 func (d StateDir) dirOf(network string) statedir.NetworkDir {
-	return statedir.NetworkDir{Root: d.Path, Network: network, Warn: d.Warn}
+	warn := func(text string) { d.warnf("%s", text) }
+	return statedir.NetworkDir{Root: d.Path, Network: network, Warn: warn}
 }
 
 func (d StateDir) lockWait() time.Duration { return cmp.Or(d.LockWait, statedir.LockWait) }
@@ -72,3 +74,11 @@ func (d StateDir) read(network string) (*Network, error) {
 	}
 	return n, nil
 }
+
+func (d StateDir) warn(warning note.Note) {
+	if d.Warn != nil {
+		d.Warn(warning)
+	}
+}
+
+func (d StateDir) warnf(format string, args ...any) { d.warn(note.Warningf(format, args...)) }

@@ -132,7 +132,7 @@ func (n *Network) warnIfIncomplete(ctx context.Context, node record.Node) {
 	case info.Full:
 		obstacle = "its store is full"
 	case slices.ContainsFunc(peers, isSeparated):
-		obstacle = "a partition separates it from a peer until gossip heal"
+		obstacle = "a partition separates it from a peer until it is healed"
 	case slices.ContainsFunc(peers, dropsPackets):
 		obstacle = "its links lose packets"
 	default:

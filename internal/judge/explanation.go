@@ -211,7 +211,7 @@ func (r *Result) WriteTraceOf(value int64, out io.Writer) error {
 
 func (r *Result) writeTrace(out io.Writer, spread explain.Spread) error {
 	run := tracefile.Run{
-		Program: CommandLine(r.cfg.Program),
+		Program: text.ShellLine(r.cfg.Program...),
 		Spec:    r.cfg.Spec,
 		Graph:   r.cfg.Graph,
 		Names:   r.cfg.Names,

@@ -101,7 +101,7 @@ func (c *Config) searchCommand() string {
 	}
 	words = append(words, "--")
 	words = append(words, c.Program...)
-	return CommandLine(words)
+	return text.ShellLine(words...)
 }
 
 // writeItem writes a heading followed by a wrapped text. The first line keeps the leading spaces of the heading, and
@@ -116,7 +116,7 @@ func writeItem(p text.Page, heading, words string) {
 
 func (r *Result) addSettings(table *text.Table, p text.Page) {
 	s := r.Run
-	table.Row("program", text.Printable(CommandLine(s.Program)))
+	table.Row("program", text.Printable(text.ShellLine(s.Program...)))
 
 	size := text.Amount(s.Nodes, "node")
 	if s.Clients != s.Nodes {

@@ -187,12 +187,3 @@ func Summarize(r *Result, err error) string {
 	line, _, _ := strings.Cut(err.Error(), "\n")
 	return strings.TrimSuffix(line, ":")
 }
-
-// CommandLine joins a program and its arguments, quoted for a shell.
-func CommandLine(args []string) string {
-	words := make([]string, len(args))
-	for i, arg := range args {
-		words[i] = text.ShellWord(arg)
-	}
-	return strings.Join(words, " ")
-}

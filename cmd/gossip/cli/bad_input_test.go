@@ -52,7 +52,10 @@ func TestBadCommandLines(t *testing.T) {
 			code, stdout, stderr = execute(t, append([]string{"-o", "json"}, tt.args...)...)
 			assert.Equal(t, exit.Usage, code)
 			assert.Empty(t, stdout)
-			var d exit.Report
+			var d struct {
+				Error, Hint string
+				Code        int
+			}
 			require.NoError(t, json.Unmarshal([]byte(stderr), &d), stderr)
 			assert.Equal(t, exit.Usage, d.Code)
 			assert.NotEmpty(t, d.Error)
@@ -74,7 +77,7 @@ func ofNearMisses() []badLine {
 		{"latency with a factor", []string{"fault", "latency 7 by 10"}, "no fault", "'slow 7 by 10'"},
 		{"text without a node", words("send-message Hello"), "needs a message text", "send-message 1 Hello\n"},
 		{"value without a key", words("add 5"), "needs an amount", "usage: gossip add KEY AMOUNT\n"},
-		{"scenario as a topology", words("simulate a.toml"), "no topology", "simulate --scenario a.toml\n"},
+		{"scenario as a topology", words("simulate a.toml"), "no topology", "write --scenario a.toml\n"},
 		{"size as a topology", words("start-network 32"), "no topology", "start-network -n 32\n"},
 		{"sizes as a topology", words("simulate 1e3,1e4"), "no topology", "simulate -n 1e3,1e4\n"},
 		{"size where there is no -n", words("restructure-network 32"), "no topology", "the topologies are"},
@@ -116,7 +119,7 @@ func ofTheProgram() []badLine {
 		{"empty command", []string{""}, `unknown command ""`, "gossip --help"},
 		{"unknown flag", []string{"list-nodes", "--bar"}, "unknown flag: --bar", "gossip list-nodes --help"},
 		{"misspelled flag", []string{"start-network", "--protcol", "rumor"}, "unknown flag: --protcol",
-			"did you mean --protocol?"},
+			"gossip start-network --protocol rumor\n"},
 		{"start of a flag", []string{"simulate", "--num", "9"}, "unknown flag: --num", "simulate --num-nodes 9\n"},
 		{"param as a flag", []string{"simulate", "--fanout", "3"}, "unknown flag: --fanout",
 			"gossip simulate --param fanout=3 --protocol rumor\n"},
@@ -178,10 +181,10 @@ func ofMessages() []badLine {
 func ofNodes() []badLine {
 	return []badLine{
 		{"node 0", []string{"get-messages", "0"}, `invalid node "0"`, ""},
-		{"node -1", []string{"get-messages", "-1"}, `invalid node "-1": it must be an ID from 1`, "gossip list-nodes"},
+		{"node -1", []string{"get-messages", "-1"}, `invalid node "-1": it must be an ID from 1`, "running network"},
 		{"text -5 before a flag without its value", []string{"send-message", "1", "-5", "--topic"},
 			"flag needs an argument: --topic", ""},
-		{"node x", []string{"list-peers", "x"}, `invalid node "x"`, "gossip list-nodes"},
+		{"node x", []string{"list-peers", "x"}, `invalid node "x"`, "running network"},
 		{"node 1.5", []string{"list-peers", "1.5"}, "invalid node", ""},
 		{"node +1", []string{"list-peers", "+1"}, "invalid node", ""},
 		{"node huge", []string{"list-peers", "99999999999"}, "invalid node", ""},
@@ -320,8 +323,8 @@ func TestNoRefusedCommandIsSuggested(t *testing.T) {
 	for line, want := range map[string]string{
 		"link 3 4":                        "gossip connect 3 4",
 		"link 3 3":                        "",
-		"add visits 5 --xyzzy":            "gossip add visits 5",
-		"add visits x --xyzzy":            "",
+		"add visits 5 --nod 2":            "gossip add visits 5 --node 2",
+		"add visits x --nod 2":            "",
 		"diagnose --xyzzy":                "",
 		"simulate --merge --sed 1 x.json": "",
 		"slice --listne nonsense":         "",

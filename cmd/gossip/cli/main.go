@@ -6,13 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/helppage"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -87,21 +90,24 @@ func runCommandLine(ctx context.Context, args []string, s running.Streams) int {
 // reportError prints the error with which a command has ended, and returns the exit code.
 func reportError(ctx context.Context, c *running.Command, cmd *cobra.Command, err error) int {
 	report := exit.ReportOf(err)
-	report.Hint = c.NameNetwork(report.Hint)
 	isInterrupted := ctx.Err() != nil && !exit.IsSettled(err)
 	if isInterrupted {
 		report.Code = exit.Interrupted
 	}
 
-	report.Hint = addSuggestion(ctx, c, err, report)
-	if report.Code == exit.Usage && report.Hint == "" {
-		report.Hint = helppage.Hint(cmd)
+	if !syntax.UsesNetwork(cmd) { // a command for the user's network would act on one that the error is not about
+		isForNetwork := func(command problem.Command) bool { return !command.IsExact }
+		report.Advice.Commands = slices.DeleteFunc(report.Advice.Commands, isForNetwork)
+	}
+	report.Advice = addSuggestion(ctx, c, err, report)
+	if report.Code == exit.Usage && report.Advice.IsEmpty() {
+		report.Advice.Commands = append(report.Advice.Commands, helppage.Command(cmd))
 	}
 
 	if c.WantsJSON() || (!c.Parsed && asksForJSON(c.Args)) {
-		report.PrintJSON(c.Err)
+		report.PrintJSON(c.Err, c.Target())
 	} else {
-		report.PrintText(c.Err, c.ErrWidth)
+		report.PrintText(c.Err, c.Target(), c.ErrWidth)
 	}
 	return report.Code
 }
@@ -124,29 +130,12 @@ func warnOfPanic(c *running.Command) {
 	}
 }
 
-// asksForJSON reports whether a command line has -o json, in any of its spellings. Use it instead of WantsJSON when the
-// flags have not been parsed yet, or could not be parsed.
+// asksForJSON reports whether a command line has -o json. Use it instead of WantsJSON when the flags have not been
+// parsed yet, or could not be parsed.
 func asksForJSON(args []string) bool {
-	for i, arg := range args {
-		format := ""
-		switch {
-		case arg == "--": // no flags follow
-			return false
-		case arg == "--json":
-			return true
-		case arg == "-o" || arg == "--output":
-			if i+1 < len(args) {
-				format = args[i+1]
-			}
-		case strings.HasPrefix(arg, "-o=") || strings.HasPrefix(arg, "--output="):
-			_, format, _ = strings.Cut(arg, "=")
-		case strings.HasPrefix(arg, "-o"):
-			format = strings.TrimPrefix(arg, "-o")
-		}
-
-		if strings.EqualFold(format, string(running.OutputJSON)) {
-			return true
-		}
-	}
-	return false
+	root := newRootCommand(running.New(running.Streams{Getenv: os.Getenv}), commandGroups(args))
+	line := cmdline.Parse(root, rewriteForParser(root, args))
+	return slices.ContainsFunc(line.Items, func(item cmdline.Item) bool {
+		return item.Name == "output" && strings.EqualFold(item.Value, string(running.OutputJSON))
+	})
 }

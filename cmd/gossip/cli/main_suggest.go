@@ -2,8 +2,8 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -18,8 +18,8 @@ import (
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/suggest"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster"
 )
 
 // This file adds the command that the user has probably meant to the hint of an error.
@@ -27,14 +27,15 @@ import (
 // suggestionTimeout limits the delay of an error if a check blocks, as it does if a scenario file names a pipe.
 const suggestionTimeout = time.Minute
 
-// addSuggestion returns the hint of an error, with corrected command lines if there are any.
-func addSuggestion(ctx context.Context, c *running.Command, err error, report exit.Report) string {
-	isWrong := report.Code == exit.Usage
-	lacksNetwork := report.Code == exit.NotRunning && !c.HasOpened.Load()
-	isTaken := report.Code == exit.Busy && strings.Contains(report.Hint, "--ports-origin 0")
-	isCorrectable := isWrong || lacksNetwork || isTaken
-	if !isCorrectable || !canRepeat(c.Args) {
-		return report.Hint
+// addSuggestion returns the advice of an error, with corrected command lines if there are any.
+func addSuggestion(ctx context.Context, c *running.Command, err error, report exit.Report) problem.Advice {
+	advice := report.Advice
+	if report.Code == exit.NotRunning && !c.HasOpened.Load() {
+		advice.Hint = strings.TrimSpace(runningNetworksHint(ctx, c) + "\n" + advice.Hint)
+	}
+
+	if report.Code != exit.Usage || !canRepeat(c.Args) {
+		return advice
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, suggestionTimeout)
@@ -42,17 +43,11 @@ func addSuggestion(ctx context.Context, c *running.Command, err error, report ex
 	program, release := describeProgram(ctx, c)
 	defer release()
 
-	switch {
-	case lacksNetwork:
-		return addRunningNetworks(ctx, c, program.Parse(c.Args), report.Hint)
-	case isTaken:
-		return suggestOtherStart(ctx, c, program.Parse(c.Args)).AddTo(report.Hint)
-	}
-	return program.For(c.Args, err).AddTo(report.Hint)
+	return program.Advise(c.Args, err, advice)
 }
 
-// canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
-// a large file would delay the error, and a hint shows control characters escaped.
+// canRepeat reports whether a command line can be checked again, and shown in a hint. A pipe cannot be read twice,
+// and a large file would delay the error.
 func canRepeat(args []string) bool {
 	const maxLength, maxFileSize = 2000, 10 << 20
 	line := strings.Join(args, " ")
@@ -65,7 +60,7 @@ func canRepeat(args []string) bool {
 		}
 		return !info.Mode().IsRegular() || info.Size() > maxFileSize
 	}
-	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isReadOnce)
+	return len(line) <= maxLength && !slices.ContainsFunc(args, isReadOnce)
 }
 
 // describeProgram describes the commands to package suggest. Call release when the description is no longer needed.
@@ -90,8 +85,28 @@ func describeProgram(ctx context.Context, c *running.Command) (_ suggest.Program
 	return suggest.Program{
 		Parse:         func(words []string) cmdline.Line { return cmdline.Parse(root, rewriteForParser(root, words)) },
 		Check:         func(words []string) error { return checkCommandLine(ctx, silentCopy(c), words) },
+		Outputs:       func(line cmdline.Line) []string { return outputsOf(line, c.Network) },
 		TakesTopology: syntax.TakesTopology,
 	}, release
+}
+
+// outputsOf returns the files that a command line would write. network applies if the line names none.
+func outputsOf(line cmdline.Line, network string) (paths []string) {
+	if i := line.Index("network"); i >= 0 {
+		network = line.Items[i].Value
+	}
+	defaultPlot := network + ".svg"
+
+	isPlot := line.Cmd.Name() == "plot"
+	if isPlot && line.Arguments() == nil {
+		paths = append(paths, defaultPlot)
+	}
+	for _, item := range line.Items {
+		if item.Name == "plot" || item.Name == "trace" || (isPlot && item.IsArgument()) {
+			paths = append(paths, cmp.Or(item.Value, defaultPlot))
+		}
+	}
+	return paths
 }
 
 // silentCopy returns a command with the same input and environment, which has no flags yet and prints nothing.
@@ -118,65 +133,24 @@ func checkCommandLine(ctx context.Context, c *running.Command, args []string) er
 	return root.ExecuteContext(ctx)
 }
 
-// addRunningNetworks puts the command line for each running network before the hint about one that does not run. If
-// the user has named a network, only those with almost that name are meant.
-func addRunningNetworks(ctx context.Context, c *running.Command, line cmdline.Line, hint string) string {
-	const maxNetworks = 3
-
-	var names, commands []string
-	for _, n := range listNetworks(ctx, c) {
-		isMeant := n.Network != c.Network && (!line.Has("network") || text.IsTypo(c.Network, n.Network))
-		if n.Alive > 0 && isMeant && len(names) < maxNetworks {
-			names = append(names, n.Network)
-			commands = append(commands, line.WithFlag("network", n.Network).String())
-		}
-	}
-
-	if len(names) == 0 || line.Has("resume") || line.Has("forget") {
-		return hint
-	}
-	return fmt.Sprintf("for the running network %s:\n%s\nfor %s:\n%s",
-		text.Or(names), strings.Join(commands, "\n"), c.Network, hint)
-}
-
-// suggestOtherStart repeats a start-network that has failed because its name or its ports are taken.
-func suggestOtherStart(ctx context.Context, c *running.Command, line cmdline.Line) (found suggest.Suggestion) {
-	if line.Cmd.Name() != "start-network" {
-		return found
-	}
-	line = line.WithFlag("ports-origin", "0")
-
-	isRunning := func(n cluster.Summary) bool { return n.Network == c.Network && n.Alive > 0 }
-	if slices.ContainsFunc(listNetworks(ctx, c), isRunning) {
-		if line.Has("resume") { // another name would not resume this network
-			return found
-		}
-		line = line.WithFlag("network", unusedName(ctx, c))
-		found.Reason = "stop it with gossip stop-network -N " + c.Network + ", or start a second network:"
-	}
-
-	found.Commands = []string{line.String()}
-	return found
-}
-
-// unusedName returns a name for another network.
-func unusedName(ctx context.Context, c *running.Command) string {
-	networks := listNetworks(ctx, c)
-	for number := 2; ; number++ {
-		name := fmt.Sprintf("net%d", number)
-		if !slices.ContainsFunc(networks, func(n cluster.Summary) bool { return n.Network == name }) {
-			return name
-		}
-	}
-}
-
-// listNetworks lists the networks for a hint. It returns none if they cannot be listed.
-func listNetworks(ctx context.Context, c *running.Command) []cluster.Summary {
+// runningNetworksHint names the networks that run, for an error about one that does not. It offers no command, because
+// the user has not named them.
+func runningNetworksHint(ctx context.Context, c *running.Command) string {
 	stateDir, err := c.FindStateDir()
 	if err != nil {
-		return nil
+		return ""
+	}
+	networks, _ := stateDir.Networks(ctx) // the error that is being reported matters more
+
+	var choices []string
+	for _, n := range networks {
+		if n.Alive > 0 && n.Network != c.Network {
+			choices = append(choices, "-N "+n.Network)
+		}
 	}
 
-	networks, _ := stateDir.Networks(ctx)
-	return networks
+	if choices == nil {
+		return ""
+	}
+	return "for a network that is running, use " + text.Or(choices)
 }

@@ -10,6 +10,7 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/problem"
 	"gossip/internal/test/testenv"
 )
 
@@ -36,7 +37,7 @@ func TestLongSuggestionsSurviveAnyWordsAndHaveNoEffects(t *testing.T) {
 
 		assert.NotPanics(t, func() {
 			if err := program.Check(line); err != nil {
-				corrected += len(program.For(line, err).Commands)
+				corrected += len(program.Advise(line, err, problem.Advice{}).Commands)
 			}
 		}, "%q", line)
 	}

@@ -148,7 +148,7 @@ func TestFullDisk(t *testing.T) {
 	assert.Equal(t, exit.Failed, runProgram([]string{"start-network", "line", "-n", "1", "--ports-origin", "0",
 		"--state-dir", dir}, s.Streams))
 	assert.Contains(t, s.Stderr.String(), "the network is running")
-	assert.Contains(t, s.Stderr.String(), "hint: gossip stop-network -N default")
+	assert.Contains(t, s.Stderr.String(), "hint: to stop it: gossip stop-network -N default")
 	code, stdout, stderr := execute(t, "stop-network", "--state-dir", dir)
 	assert.Equal(t, exit.Done, code, stderr)
 	assert.Equal(t, "Gossip network stopped\n", stdout)

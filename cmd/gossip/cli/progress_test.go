@@ -64,6 +64,6 @@ func TestWaitShowsNoProgressInAFile(t *testing.T) {
 			"-N", c.Network, "--state-dir", c.StateDir}, s.Streams)
 
 		assert.Equal(t, exit.GoalMissed, code)
-		assert.Regexp(t, `^error: reached only .*\nhint: .*\n$`, s.Stderr.String())
+		assert.Regexp(t, `^error: reached only .*\n(hint: .*\n)+$`, s.Stderr.String())
 	}
 }

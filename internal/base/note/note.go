@@ -3,13 +3,15 @@ package note
 import (
 	"fmt"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
 
 // A Note is a remark for the user. Most notes need only a text.
 type Note struct {
-	Text       string // a sentence in lower case and without a period; it may quote the user's input unescaped
-	Hint       string // what to do next; "" if there is nothing to add to the text
+	Text       string           // a sentence in lower case and without a period; it may quote the user's input unescaped
+	Hint       string           // what to do next; "" if there is nothing to add to the text
+	Command    *problem.Command // a command to paste, or nil
 	Kind       Kind
 	Importance Importance
 }
@@ -33,10 +35,17 @@ func Warningf(format string, args ...any) Note {
 	return Note{Text: fmt.Sprintf(format, args...), Importance: Warning}
 }
 
+// Offer returns the note with a command; see problem.NewCommand.
+func (n Note) Offer(purpose string, words ...any) Note {
+	n.Command = new(problem.NewCommand(purpose, words...))
+	return n
+}
+
 // IsWarning reports whether the note has the highest importance.
 func (n Note) IsWarning() bool { return n.Importance == Warning }
 
-// String returns the text with its hint. Like Line and Sentence, it escapes control characters.
+// String returns the text with its hint, but without the command, whose flags only the printer knows. Like Line
+// and Sentence, it escapes control characters.
 func (n Note) String() string {
 	if n.Hint == "" {
 		return text.Printable(n.Text)

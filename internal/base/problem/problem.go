@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 )
 
 // Kind is the kind of an Error. It is an error itself, so that errors.Is(err, problem.NotRunning) works.
@@ -52,8 +53,12 @@ func (k Kind) ExitCode() int {
 type Error struct {
 	Kind Kind
 	Text string // what went wrong and why, in lower case and without a period
-	Hint string // what to do next, one or more lines; may be empty
 	Err  error  // the cause, or nil; the Error method appends it to Text
+
+	// What to do next; see Advice.
+	Hint     string
+	Commands []Command
+	Missing  []string
 }
 
 func (e *Error) Error() string {
@@ -74,35 +79,62 @@ func (e *Error) Is(target error) bool {
 	return ok && kind == e.Kind
 }
 
-// WithHint sets the hint, and returns the error.
-func (e *Error) WithHint(hint string) *Error {
-	e.Hint = hint
+// WithAdvice replaces the advice, and returns the error.
+func (e *Error) WithAdvice(a Advice) *Error {
+	e.Hint, e.Commands, e.Missing = a.Hint, a.Commands, a.Missing
 	return e
+}
+
+// WithHint replaces the advice by a hint, and returns the error.
+func (e *Error) WithHint(hint string) *Error { return e.WithAdvice(Advice{Hint: hint}) }
+
+// WithCommand adds commands to the advice, and returns the error.
+func (e *Error) WithCommand(commands ...Command) *Error {
+	e.Commands = slices.Concat(e.Commands, commands)
+	return e
+}
+
+// Offer calls WithCommand with the result of NewCommand.
+func (e *Error) Offer(purpose string, words ...any) *Error {
+	return e.WithCommand(NewCommand(purpose, words...))
+}
+
+// Lacking says which flags would correct the command line, and returns the error. The hint must name them too.
+func (e *Error) Lacking(flags ...string) *Error {
+	e.Missing = flags
+	return e
+}
+
+// Newf returns an error with a formatted text.
+func Newf(kind Kind, format string, args ...any) *Error {
+	return &Error{Kind: kind, Text: fmt.Sprintf(format, args...)}
 }
 
 // Usagef returns an error about a wrong request. Without a hint, users are pointed to the help of the
 // command.
-func Usagef(format string, args ...any) *Error {
-	return &Error{Kind: Invalid, Text: fmt.Sprintf(format, args...)}
-}
+func Usagef(format string, args ...any) *Error { return Newf(Invalid, format, args...) }
 
-// AsUsage converts an error to the kind Invalid, and keeps its text and hint. It returns nil for nil.
+// AsUsage converts an error to the kind Invalid, and keeps its text and advice. It returns nil for nil.
 func AsUsage(err error) error {
 	if err == nil {
 		return nil
 	}
-	return &Error{Kind: Invalid, Text: err.Error(), Hint: HintOf(err)}
+	return Usagef("%v", err).WithAdvice(AdviceOf(err))
 }
 
-// Wrap prefixes err with a description of what failed, and keeps the kind and the hint of err.
+// Wrap prefixes err with a description of what failed, and keeps the kind and the advice of err.
 func Wrap(err error, format string, args ...any) *Error {
-	return &Error{Kind: KindOf(err), Text: fmt.Sprintf(format, args...), Hint: HintOf(err), Err: err}
+	wrapped := &Error{Kind: KindOf(err), Text: fmt.Sprintf(format, args...), Err: err}
+	return wrapped.WithAdvice(AdviceOf(err))
 }
 
-// WithHint adds a hint to an error, and keeps its kind and text.
-func WithHint(err error, hint string) error {
+// WithHint returns an error with the kind and the text of err, and with a hint in place of its advice.
+func WithHint(err error, hint string) *Error {
 	return &Error{Kind: KindOf(err), Hint: hint, Err: err}
 }
+
+// WithAdvice is like WithHint, for a whole advice.
+func WithAdvice(err error, a Advice) *Error { return WithHint(err, "").WithAdvice(a) }
 
 // Flatten returns an Error that has the full text of err and no cause, so that JSON can carry it to another process.
 // It returns nil for nil.
@@ -110,24 +142,7 @@ func Flatten(err error) *Error {
 	if err == nil {
 		return nil
 	}
-	return &Error{Kind: KindOf(err), Text: err.Error(), Hint: HintOf(err)}
-}
-
-// HintOf returns the hint of an error, or "".
-func HintOf(err error) string {
-	if e, ok := errors.AsType[*Error](err); ok && e.Hint != "" {
-		return e.Hint
-	}
-
-	// Errors of other types may provide a hint through a method.
-	type hinter interface {
-		error
-		Hint() string
-	}
-	if h, ok := errors.AsType[hinter](err); ok {
-		return h.Hint()
-	}
-	return ""
+	return Newf(KindOf(err), "%v", err).WithAdvice(AdviceOf(err))
 }
 
 // KindOf returns the kind of an error. An expired deadline is TimedOut. Contexts and sockets have different errors for

@@ -25,15 +25,11 @@ func WriteError(w io.Writer, text, hint string, width int) {
 	}
 }
 
-var (
-	// messageWord matches a word of a message with the spaces before it. A quoted text is one word.
-	messageWord = lazyre.New(` *(?:(?:'[^']*'|\\')+[^ ]*|"(?:\\.|[^"])*"[^ ]*|[^ ]+)`)
-	// afterCommand matches the words with which a sentence goes on after a command.
-	afterCommand = lazyre.New(`^ (shows|lists|describes|defines|explains|adds|has|is|takes|releases|or|and)$`)
-)
+// messageWord matches a word of a message with the spaces before it. A quoted text is one word.
+var messageWord = lazyre.New(` *(?:(?:'[^']*'|\\')+[^ ]*|"(?:\\.|[^"])*"[^ ]*|[^ ]+)`)
 
 // WrapMessage wraps a line that begins with a label such as "hint:", and aligns the further lines after the label. It
-// never breaks what users copy: a command of this program, a quoted text, or a line that is indented after its label.
+// never breaks what users copy: a quoted text, or a line that is indented after its label.
 func WrapMessage(message string, width int) string {
 	label, rest, _ := strings.Cut(message, " ")
 	if width == NoWrap || screenWidth(message) <= width || strings.HasPrefix(rest, " ") {
@@ -42,30 +38,12 @@ func WrapMessage(message string, width int) string {
 
 	var lines []string
 	line := label
-	for i, phrase := range unbreakablePhrases(" " + rest) {
-		if i > 0 && screenWidth(line+phrase) > width {
+	for i, word := range messageWord().FindAllString(" "+rest, -1) {
+		if i > 0 && screenWidth(line+word) > width {
 			lines = append(lines, line)
 			line = strings.Repeat(" ", screenWidth(label))
 		}
-		line += phrase
+		line += word
 	}
 	return strings.Join(append(lines, line), "\n")
-}
-
-// unbreakablePhrases splits a text into its commands and its other words, each with the spaces before it.
-func unbreakablePhrases(text string) (phrases []string) {
-	isInCommand := false
-	for _, word := range messageWord().FindAllString(text, -1) {
-		if isInCommand && !afterCommand().MatchString(word) {
-			phrases[len(phrases)-1] += word
-		} else {
-			phrases = append(phrases, word)
-			isInCommand = word == " gossip"
-		}
-
-		if strings.HasSuffix(word, ",") || strings.HasSuffix(word, ";") {
-			isInCommand = false
-		}
-	}
-	return phrases
 }

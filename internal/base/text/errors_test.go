@@ -8,22 +8,22 @@ import (
 )
 
 func TestErrorsWrapExceptWhatIsCopied(t *testing.T) {
-	const hint = "stop it with gossip stop-network -N default, or don't use the node's 'crash 1 at 2s'\n" +
-		"gossip send-message 1 'it'\\''s a, or  b' --wait --timeout 10s\n" +
-		"gossip list-nodes lists the nodes of the network"
+	const hint = "stop the network, or don't use the node's 'crash 1 at 2s'\n" +
+		"write 'it'\\''s a, or  b, or c, or even d' instead\n" +
+		"  an indented line stays as it is"
 
 	var b strings.Builder
 	WriteError(&b, "this network is already running, with 16 nodes\nthe end of a log is quoted as it is", hint, 30)
 	assert.Equal(t, `error: this network is already
        running, with 16 nodes
   the end of a log is quoted as it is
-hint: stop it with
-      gossip stop-network -N default,
-      or don't use the node's
+hint: stop the network, or
+      don't use the node's
       'crash 1 at 2s'
-hint: gossip send-message 1 'it'\''s a, or  b' --wait --timeout 10s
-hint: gossip list-nodes lists
-      the nodes of the network
+hint: write
+      'it'\''s a, or  b, or c, or even d'
+      instead
+hint:   an indented line stays as it is
 `, b.String())
 
 	b.Reset()

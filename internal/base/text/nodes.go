@@ -15,16 +15,19 @@ const NodePrefix = "Gossip-Node-"
 // MaxNodeID equals gossip.MaxNodeID, which this package cannot import.
 const MaxNodeID = 1 << 24
 
-// NodesHint says where users find the numbers of nodes.
-const NodesHint = "gossip list-nodes lists the nodes"
+// ErrNotANode is part of every error of ParseNode.
+var ErrNotANode = fmt.Errorf("it must be an ID from 1 to %d, or a name such as %s3", MaxNodeID, NodePrefix)
+
+// ListNodes returns the command with which users find the numbers and the states of the nodes.
+func ListNodes() problem.Command { return problem.NewCommand("to list the nodes", "list-nodes") }
 
 // ParseNode reads the number or the name of a node.
 func ParseNode(s string) (int, error) {
 	digits := strings.TrimPrefix(s, NodePrefix)
 	n, err := strconv.ParseUint(digits, 10, 32)
 	if err != nil || n < 1 || n > MaxNodeID {
-		const format = "invalid node %q: it must be an ID from 1 to %d, or a name such as %s3"
-		return 0, problem.Usagef(format, s, MaxNodeID, NodePrefix).WithHint(NodesHint)
+		invalid := &problem.Error{Kind: problem.Invalid, Text: fmt.Sprintf("invalid node %q", s), Err: ErrNotANode}
+		return 0, invalid.WithCommand(ListNodes())
 	}
 	return int(n), nil
 }

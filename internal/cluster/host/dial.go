@@ -3,13 +3,13 @@ package host
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/fault"
@@ -26,9 +26,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 		return nil, UnreachableError(node.ID, status.Unreachable)
 	}
 	if !status.Alive {
-		return nil, &problem.Error{Kind: problem.Failed,
-			Text: fmt.Sprintf("node %d is dead: its process has exited", node.ID),
-			Hint: deadHint(rec, node.ID)}
+		return nil, deadError(rec, node.ID)
 	}
 	if status.Suspended {
 		return nil, noReplyError(h, node, errors.New("its process is suspended"))
@@ -46,23 +44,21 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 
 	if who := c.Identity(); who.StartID != rec.StartID || who.Node != node.ID {
 		c.Close()
-		return nil, &problem.Error{Kind: problem.Failed,
-			Text: fmt.Sprintf("expected node %d at %s, but found %s of network %q",
-				node.ID, node.Addr, who.Name, who.Network),
-			Hint: fmt.Sprintf("gossip list-nodes -N %s", rec.Network)}
+		return nil, problem.Newf(problem.Failed, "expected node %d at %s, but found %s of network %q",
+			node.ID, node.Addr, who.Name, who.Network).WithCommand(text.ListNodes())
 	}
 	return c, nil
 }
 
-// deadHint says what to do about a node whose process has exited.
-func deadHint(rec *record.Network, id int) string {
+// deadError is the error for a node whose process has exited.
+func deadError(rec *record.Network, id int) error {
+	err := problem.Newf(problem.Failed, "node %d is dead: its process has exited", id)
 	for _, f := range rec.Faults {
 		if f.Kind == fault.Down && slices.Contains(f.Nodes, id) {
-			return fmt.Sprintf("the fault %s stopped it; gossip heal %s restarts it", f.Quoted(), f.Name)
+			return err.Offer("the fault "+f.Quoted()+" stopped it; to restart it", "heal", f.Name)
 		}
 	}
-	return fmt.Sprintf(
-		"gossip restart-node %d restarts it; gossip remove-node %[1]d removes it from the network", id)
+	return err.Offer("to restart it", "restart-node", id)
 }
 
 // noReplyError is the error for a node that seemed alive but did not reply.
@@ -75,8 +71,8 @@ func noReplyError(h Host, node record.Node, err error) error {
 	e := problem.Wrap(err, "node %d does not answer", node.ID)
 	if e.Kind == problem.TimedOut || status.Suspended {
 		e.Kind = problem.TimedOut
-		e.Hint = fmt.Sprintf("if a fault paused it, gossip heal resumes it; gossip restart-node %d "+
-			"replaces its process", node.ID)
+		return e.WithAdvice(problem.Offer("if a fault paused it", "heal")).
+			Offer("to replace its process", "restart-node", node.ID)
 	}
 	return e
 }

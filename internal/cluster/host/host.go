@@ -109,6 +109,6 @@ func (s Status) CanReply() bool { return s.Alive && !s.Suspended && s.Unreachabl
 
 // UnreachableError is the error for a node whose host does not reply.
 func UnreachableError(id int, why error) error {
-	return &problem.Error{Kind: problem.TimedOut, Text: fmt.Sprintf("node %d is unreachable", id), Err: why,
-		Hint: "try again when its host is reachable; check with gossip list-nodes"}
+	err := &problem.Error{Kind: problem.TimedOut, Text: fmt.Sprintf("node %d is unreachable", id), Err: why}
+	return err.Offer("try again when its host is reachable; to check that", "list-nodes")
 }

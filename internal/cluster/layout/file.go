@@ -120,7 +120,7 @@ func noteOf(info topology.FileInfo, ids []int) string {
 	}
 
 	info.Names, info.IDs = nil, nil // Note then says nothing about the numbering
-	const hint = "gossip list-nodes shows which node of the file each node is"
+	const hint = "list-nodes shows which node of the file each node is"
 	if rest := info.Note(); rest != "" {
 		return rest + "; " + hint
 	}

@@ -42,7 +42,7 @@ func TestNamesAfterRestructuring(t *testing.T) {
 			SetGraph(&next, spec, g, AssignNodes(&next, g, next.IDs()))
 			assert.Equal(t, tt.names, next.File.ByID())
 			assert.Equal(t, tt.peersOf3, next.PeerIDs(3))
-			assert.Contains(t, next.File.Note, "gossip list-nodes", "the nodes are not numbered 1 to 3")
+			assert.Contains(t, next.File.Note, "list-nodes shows", "the nodes are not numbered 1 to 3")
 			assert.Equal(t, []string{"A", "B", "C", "D"}, r.File.Names, "a failed change can be reverted")
 		})
 	}

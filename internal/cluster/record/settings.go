@@ -51,10 +51,10 @@ func (r Network) SpreadsMessages() error {
 	if row.SpreadsMessages() {
 		return nil
 	}
-	return &problem.Error{
-		Text: fmt.Sprintf("network %q spreads no messages: its protocol, %s, %s", r.Network, row.Name, row.Task.Work),
-		Hint: "gossip list-nodes shows the " + row.Task.Progress + "s; to send messages, start a network " +
-			"with another --protocol"}
+	return problem.Newf(problem.Failed, "network %q spreads no messages: its protocol, %s, %s",
+		r.Network, row.Name, row.Task.Work).
+		WithHint("to send messages, start a network with another --protocol").
+		Offer("to see the "+row.Task.Progress+"s", "list-nodes")
 }
 
 // Settings returns the name of the protocol and all its parameters, including the defaults. If this version does not

@@ -108,10 +108,9 @@ func (e endpoint) explain(err error) error {
 	case HasEnded(err) && e.isOnNomad:
 		failure.Hint = fmt.Sprintf("the slice is not running; Nomad restarts it within seconds, so try again\n"+
 			"if nomad job status gossip-%s shows that its allocation has ended, replace its nodes with "+
-			"gossip remove-node and gossip add-node", e.network)
+			"remove-node and add-node", e.network)
 	case HasEnded(err):
-		failure.Hint = fmt.Sprintf(
-			"the slice is not running; start it on that host with gossip slice -N %s", e.network)
+		return failure.WithAdvice(startAdvice("the slice is not running; to start it, run on that host", e.network))
 	case errors.Is(err, keytls.ErrOtherKey):
 		failure.Hint = "copy the same key file to all hosts; see gossip help slice for its location"
 	case keytls.IsHangUp(err):
@@ -123,4 +122,10 @@ func (e endpoint) explain(err error) error {
 		failure.Hint = "check the host and its slice; firewalls must allow this port and the ports of the nodes"
 	}
 	return failure
+}
+
+// startAdvice offers the command that starts the slice of a network. It is for another host, so the user's state
+// directory does not apply.
+func startAdvice(purpose, network string) problem.Advice {
+	return problem.Advice{Commands: []problem.Command{problem.ExactCommand(purpose, "slice", "-N", network)}}
 }

@@ -2,7 +2,6 @@ package slice
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"slices"
 
@@ -92,9 +91,8 @@ func (c *serverConn) sendProgress(sent int) { _ = c.send(reply{HandedOver: sent}
 // start of the network that this slice serves.
 func (s *server) checkServes(q request, startID string) error {
 	if q.Network != s.dir.Network {
-		return &problem.Error{Kind: problem.NotRunning,
-			Text: fmt.Sprintf("its slice serves network %q", s.dir.Network),
-			Hint: "start it with gossip slice -N " + q.Network}
+		return problem.Newf(problem.NotRunning, "its slice serves network %q", s.dir.Network).
+			WithAdvice(startAdvice("to start one for this network, run on that host", q.Network))
 	}
 
 	// The caller asks for the processes of a start that this slice does not serve. Usually the answer is that there are

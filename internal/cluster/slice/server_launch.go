@@ -58,7 +58,7 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 		return &problem.Error{Kind: problem.Busy,
 			Text: "its slice still runs " + text.Count(len(live), "node") + " from another " +
 				"start of the network",
-			Hint: "run gossip stop-network where that network was started, or stop the slice, which " +
+			Hint: "stop that network where it was started, or stop the slice, which " +
 				"also stops its nodes"}
 	}
 	if err := host.CheckCapacity(next, ids); err != nil {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/real/proc"
@@ -39,13 +40,14 @@ func (e *ElsewhereError) Error() string {
 	return fmt.Sprintf("network %q is out of reach: %s", e.Record.Network, e.Where)
 }
 
-// Hint returns the hint that problem.HintOf finds for this error.
-func (e *ElsewhereError) Hint() string {
-	hint := "run the command there, or use another network name (-N) or --state-dir here"
+// Advice returns what problem.AdviceOf finds for this error.
+func (e *ElsewhereError) Advice() problem.Advice {
+	advice := problem.Advice{Hint: "run the command there, or use another network name (-N) or --state-dir here"}
 	if !e.IsAlive {
-		hint += "\nif the network no longer runs: gossip stop-network --forget -N " + e.Record.Network
+		forget := problem.NewCommand("if the network no longer runs", "stop-network", "--forget")
+		advice.Commands = append(advice.Commands, forget.On(e.Record.Network))
 	}
-	return hint
+	return advice
 }
 
 // vantage says where this process runs, relative to where a network was started. It determines what this process can

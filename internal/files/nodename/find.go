@@ -1,7 +1,6 @@
 package nodename
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -25,8 +24,10 @@ func (t Table) Find(word string) (int, error) {
 	name, hasPrefix := strings.CutPrefix(word, Prefix)
 	couldBeName := t.Len() > 0 && word != "" && !isDigits(word)
 	if !hasPrefix && !couldBeName {
-		hint := cmp.Or(t.NumberHint(word), problem.HintOf(err))
-		return 0, problem.WithHint(err, hint)
+		if hint := t.NumberHint(word); hint != "" {
+			return 0, problem.WithHint(err, hint)
+		}
+		return 0, err
 	}
 
 	// Quotes may be part of a name. Only if no node has the name with its quotes, try again without them.

@@ -14,24 +14,37 @@ import (
 	"gossip/internal/base/text"
 )
 
-const exampleHint = "name the program, as in: -- python3 node.py"
+// Flag is the flag with which the user names the program, such as --bin. It is "" if the program follows --, as its
+// arguments always do.
+type Flag string
+
+// write returns a program and its arguments as the user must type them.
+func (f Flag) write(line string) string {
+	if f == "" {
+		return "-- " + line
+	}
+	program, arguments, _ := strings.Cut(line, " ")
+	return string(f) + " " + program + " -- " + arguments
+}
+
+func (f Flag) exampleHint() string { return "name the program, as in: " + f.write("python3 node.py") }
 
 // findProgram returns the path of the program of a command line, or says why it cannot be run.
-func findProgram(args []string) (string, error) {
+func (f Flag) findProgram(args []string) (string, error) {
 	if len(args) == 0 {
-		return "", problem.Usagef("no program is named").WithHint(exampleHint)
+		return "", problem.Usagef("no program is named").WithHint(f.exampleHint())
 	}
 	name := args[0]
 	if strings.TrimSpace(name) == "" {
 		return "", problem.Usagef("the name of the program is empty").
-			WithHint("a shell variable may not be set; " + exampleHint)
+			WithHint("a shell variable may not be set; " + f.exampleHint())
 	}
 
 	path, err := lookPath(name)
 	if err != nil {
-		return "", explainLookup(name, err)
+		return "", f.explainLookup(name, err)
 	}
-	return path, checkScript(path)
+	return path, f.checkScript(path)
 }
 
 // lookPath finds a program as a shell does. Unlike exec.LookPath, it accepts relative directories in PATH.
@@ -44,15 +57,15 @@ func lookPath(name string) (string, error) {
 }
 
 // explainLookup says why lookPath found no executable file for a name.
-func explainLookup(name string, lookupErr error) error {
+func (f Flag) explainLookup(name string, lookupErr error) error {
 	info, err := os.Stat(name) // for a name without a slash, this looks in the working directory
 	isPath := strings.Contains(name, "/")
 	switch {
 	case err != nil && isCommandLine(name):
 		return problem.Usagef("there is no program %q: a whole command line is given as one argument", name).
-			WithHint("leave out the quotes: -- " + text.Printable(strings.TrimSpace(name)))
+			WithHint("leave out the quotes: " + f.write(text.Printable(strings.TrimSpace(name))))
 	case err != nil && !isPath:
-		return problem.Usagef("the program %q is not found in PATH", name).WithHint(notInPathHint(name))
+		return problem.Usagef("the program %q is not found in PATH", name).WithHint(f.notInPathHint(name))
 	case errors.Is(err, fs.ErrNotExist):
 		return problem.Usagef("the program %q does not exist", name).
 			WithHint("check the path, and build the program first if it needs that")
@@ -60,16 +73,16 @@ func explainLookup(name string, lookupErr error) error {
 		return problem.Usagef("cannot run %q: %v", name, withoutPath(err)).
 			WithHint("check the path, and the permissions of its directories")
 	case info.IsDir():
-		return problem.Usagef("%q is a directory, not a program", name).WithHint(directoryHint(name))
+		return problem.Usagef("%q is a directory, not a program", name).WithHint(f.directoryHint(name))
 	case !info.Mode().IsRegular():
-		return problem.Usagef("%q is not a regular file", name).WithHint(exampleHint)
+		return problem.Usagef("%q is not a regular file", name).WithHint(f.exampleHint())
 	case isSourceFile(name):
 		return sourceError(name)
 	case !isPath:
 		return problem.Usagef("the program %q is not found in PATH, but is a file in this directory", name).
-			WithHint(runHint(name, info))
+			WithHint(f.runHint(name, info))
 	case !hasExecuteBit(info):
-		return problem.Usagef("the program %q is not executable", name).WithHint(runHint(name, info))
+		return problem.Usagef("the program %q is not executable", name).WithHint(f.runHint(name, info))
 	}
 	return problem.Usagef("cannot run %q: %v", name, withoutPath(errors.Unwrap(lookupErr))).
 		WithHint("check its permissions, and that its file system is not mounted with noexec")
@@ -97,7 +110,7 @@ func isCommandLine(name string) bool {
 	return err == nil && !info.IsDir()
 }
 
-func notInPathHint(name string) string {
+func (f Flag) notInPathHint(name string) string {
 	if name == "python" {
 		if _, err := lookPath("python3"); err == nil {
 			return "use python3"
@@ -108,22 +121,22 @@ func notInPathHint(name string) string {
 	case strings.HasPrefix(name, "-"):
 		return "put the flags of gossip before --, and the program after it"
 	case strings.Contains(name, "="):
-		return "set a variable with env, as in: -- env " + shellWord(name) + " PROGRAM"
+		return "set a variable with env, as in: " + f.write("env "+shellWord(name)+" PROGRAM")
 	case interpreterOf(name) != "" || isSourceFile(name):
 		return "this directory has no such file either; check the name and the directory"
 	}
 	return "check the name, install the program, or give its path"
 }
 
-func directoryHint(dir string) string {
+func (f Flag) directoryHint(dir string) string {
 	if sources, _ := fs.Glob(os.DirFS(dir), "*.go"); len(sources) > 0 {
 		return "build the Go package in it with go build, and name the file that this makes"
 	}
-	return "name the executable file in it, or an interpreter and its script, as in: -- python3 node.py"
+	return "name the executable file in it, or an interpreter and its script, as in: " + f.write("python3 node.py")
 }
 
 // runHint says how to run a file that is not executable, or that was named without a directory.
-func runHint(name string, info fs.FileInfo) string {
+func (f Flag) runHint(name string, info fs.FileInfo) string {
 	path := name
 	lacksDirectory := !strings.Contains(name, "/")
 	if lacksDirectory {
@@ -141,7 +154,7 @@ func runHint(name string, info fs.FileInfo) string {
 	}
 
 	if interpreter := interpreterOf(name); interpreter != "" {
-		hint += ", or name its interpreter: -- " + interpreter + " " + shellWord(name)
+		hint += ", or name its interpreter: " + f.write(interpreter+" "+shellWord(name))
 	}
 	return hint
 }
@@ -188,7 +201,7 @@ func interpreterOf(path string) string {
 func shellWord(word string) string { return text.Printable(text.ShellWord(word)) }
 
 // explainStart says why the program at path could not be started for the node with the given name.
-func explainStart(err error, name, path string) error {
+func (f Flag) explainStart(err error, name, path string) error {
 	e := problem.Wrap(err, "start %s", name)
 
 	// Any step of the start can run out of resources, so the first three cases also match wrapped errors. They say
@@ -206,9 +219,9 @@ func explainStart(err error, name, path string) error {
 		e.Kind = problem.Inconclusive
 		e.Hint = "use fewer nodes, or free some memory"
 	case err == unix.ENOEXEC:
-		return explainFormat(path)
+		return f.explainFormat(path)
 	case err == unix.ENOENT:
-		return explainMissingFile(path)
+		return f.explainMissingFile(path)
 	case err == unix.ETXTBSY:
 		e.Hint = "another process is writing " + shellWord(path) + "; wait until it has finished"
 	case err == unix.EACCES:

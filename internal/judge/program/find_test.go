@@ -107,7 +107,7 @@ func TestProgramRemovedDuringTheRun(t *testing.T) {
 func TestLimitsAreExplained(t *testing.T) {
 	hints := map[error]string{unix.EMFILE: "ulimit -n", unix.EAGAIN: "ulimit -u", unix.ENOMEM: "free some memory"}
 	for errno, hint := range hints {
-		err := explainStart(os.NewSyscallError("start", errno), "n7", "./mynode")
+		err := Flag("").explainStart(os.NewSyscallError("start", errno), "n7", "./mynode")
 		assert.ErrorContains(t, err, "start n7")
 		assert.Contains(t, problem.HintOf(err), hint)
 		assert.Equal(t, problem.Inconclusive, problem.KindOf(err), "the program is not at fault")

@@ -17,6 +17,7 @@ import (
 // A Command says what to run.
 type Command struct {
 	Args   []string // the program, which is looked up in PATH, and its arguments
+	Flag   Flag     // how the user has named the program; for hints
 	LogDir string   // the directory that keeps the standard error of each node, as NAME.log; "" keeps no logs
 
 	// Echo, unless nil, gets each line of the standard error of each node. It may be called from any goroutine.
@@ -28,6 +29,7 @@ type Command struct {
 type Group struct {
 	path  string // the path of the program
 	args  []string
+	flag  Flag
 	logs  *logDir
 	marks marks
 	echo  func(name, line string)
@@ -47,7 +49,7 @@ type Group struct {
 // Open checks that the program can be run, and creates the directory for the logs. It starts no copy. The
 // caller closes the Group.
 func Open(c Command) (*Group, error) {
-	path, err := findProgram(c.Args)
+	path, err := c.Flag.findProgram(c.Args)
 	if err != nil {
 		return nil, err
 	}
@@ -59,6 +61,7 @@ func Open(c Command) (*Group, error) {
 	g := &Group{
 		path:    path,
 		args:    slices.Clone(c.Args),
+		flag:    c.Flag,
 		logs:    logs,
 		marks:   newMarks(),
 		echo:    c.Echo,
@@ -79,7 +82,7 @@ func (g *Group) Start(name string) (Process, error) {
 
 	c, err := g.start(name)
 	if err != nil {
-		return nil, explainStart(err, name, g.path)
+		return nil, g.flag.explainStart(err, name, g.path)
 	}
 
 	g.running[c] = struct{}{}

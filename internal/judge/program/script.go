@@ -14,7 +14,7 @@ import (
 
 // checkScript finds the mistakes in the #! line of an executable file. A file without that line passes,
 // because only the system knows which formats it can run.
-func checkScript(path string) error {
+func (f Flag) checkScript(path string) error {
 	line, _, _ := strings.Cut(readHead(path), "\n")
 	if strings.HasPrefix(line, "\ufeff#!") {
 		return problem.Usagef("the script %q has a byte order mark before its #! line", path).
@@ -30,12 +30,12 @@ func checkScript(path string) error {
 		return problem.Usagef("the #! line of %q ends with a carriage return, as lines do on Windows", path).
 			WithHint("save the file with LF line ends, or convert it with dos2unix " + shellWord(path))
 	case len(words) == 0:
-		return problem.Usagef("the #! line of %q names no interpreter", path).WithHint(firstLineHint(path))
+		return problem.Usagef("the #! line of %q names no interpreter", path).WithHint(f.firstLineHint(path))
 	}
 
 	interpreter := words[0]
 	if unix.Access(interpreter, unix.X_OK) != nil {
-		return missingInterpreterError(interpreter, path)
+		return f.missingInterpreterError(interpreter, path)
 	}
 	if filepath.Base(interpreter) != "env" || len(words) < 2 {
 		return nil
@@ -47,18 +47,18 @@ func checkScript(path string) error {
 		return nil
 	}
 	if _, err := lookPath(interpreter); err != nil {
-		return missingInterpreterError(interpreter, path)
+		return f.missingInterpreterError(interpreter, path)
 	}
 	return nil
 }
 
-func missingInterpreterError(interpreter, path string) error {
+func (f Flag) missingInterpreterError(interpreter, path string) error {
 	return problem.Usagef("the interpreter %q in the #! line of %q is not found", interpreter, path).
-		WithHint("install it, or " + firstLineHint(path))
+		WithHint("install it, or " + f.firstLineHint(path))
 }
 
 // explainFormat says why the system does not know how to run an executable file.
-func explainFormat(path string) error {
+func (f Flag) explainFormat(path string) error {
 	head := readHead(path)
 	switch {
 	case isSourceFile(path):
@@ -68,7 +68,7 @@ func explainFormat(path string) error {
 			WithHint("save or build it again")
 	case filepath.Ext(path) == ".jar":
 		return problem.Usagef("%q is a Java archive, not a program", path).
-			WithHint("write: -- java -jar " + shellWord(path))
+			WithHint("write: " + f.write("java -jar "+shellWord(path)))
 	case strings.HasPrefix(head, "!<arch>\n"): // the magic number of an ar archive
 		return problem.Usagef("%q is a library, not a program", path).
 			WithHint("build an executable; in Go, that needs package main")
@@ -77,13 +77,13 @@ func explainFormat(path string) error {
 			WithHint("build it again on this machine")
 	case strings.HasPrefix(head, "#!"):
 		return problem.Usagef("the system cannot run the interpreter in the #! line of %q", path).
-			WithHint(firstLineHint(path))
+			WithHint(f.firstLineHint(path))
 	}
-	return problem.Usagef("the script %q does not begin with a #! line", path).WithHint(firstLineHint(path))
+	return problem.Usagef("the script %q does not begin with a #! line", path).WithHint(f.firstLineHint(path))
 }
 
 // explainMissingFile says why starting a program failed with ENOENT, although Open had found the program.
-func explainMissingFile(path string) error {
+func (f Flag) explainMissingFile(path string) error {
 	if _, err := os.Stat(path); err != nil {
 		return &problem.Error{
 			Text: "the program " + shellWord(path) + " was removed during the run",
@@ -94,13 +94,12 @@ func explainMissingFile(path string) error {
 		WithHint("it may be built for another system; build it again on this machine")
 }
 
-func firstLineHint(path string) string {
+func (f Flag) firstLineHint(path string) string {
 	interpreter := interpreterOf(path)
 	if interpreter == "" {
 		return "make the first line name the interpreter, as in #!/usr/bin/env python3"
 	}
-	return "make the first line #!/usr/bin/env " + interpreter + ", or write: -- " + interpreter + " " +
-		shellWord(path)
+	return "make the first line #!/usr/bin/env " + interpreter + ", or write: " + f.write(interpreter+" "+shellWord(path))
 }
 
 // readHead returns the beginning of a regular file, or "" if it cannot be read.

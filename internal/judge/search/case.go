@@ -185,7 +185,7 @@ func (o *Options) command(c testCase, w waits, times int) string {
 	addUnless(times == 1, "--repeat", times)
 	words = append(words, "--seed", fmt.Sprint(c.seed), "--")
 	words = append(words, base.Program...)
-	return judge.CommandLine(words)
+	return text.ShellLine(words...)
 }
 
 // String describes the size of a case, for progress reports.

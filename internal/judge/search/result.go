@@ -187,7 +187,7 @@ func (r *Result) WriteText(p text.Page) error {
 	}
 
 	var table text.Table
-	table.Row("program", text.Printable(judge.CommandLine(r.Program)))
+	table.Row("program", text.Printable(text.ShellLine(r.Program...)))
 	table.Row("search", fmt.Sprintf("%s, seed %d", r.Workload, r.Seed))
 	table.Row("runs", runs)
 	table.Row("tried", strings.Join(r.Tried, "; "))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -110,12 +111,10 @@ func (w *batchWriter) explain(err error) error {
 			text.CountWere(applied, "write"), text.Thousands(len(w.lines)))
 	}
 
-	failure.Hint = problem.HintOf(err)
-	if failure.Hint != "" {
-		failure.Hint += "\n"
-	}
-	failure.Hint += fmt.Sprintf("to continue at line %d, use tail -n +%[1]d FILE | gossip set -", line)
-	return failure
+	advice := problem.AdviceOf(err)
+	resume := fmt.Sprintf("to continue at line %d, pipe tail -n +%[1]d FILE into the same command", line)
+	advice.Hint = strings.TrimSpace(advice.Hint + "\n" + resume)
+	return failure.WithAdvice(advice)
 }
 
 // refusedWrite returns the node's report of which write of the batch it has refused, and how many it had applied by

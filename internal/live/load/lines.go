@@ -20,6 +20,9 @@ import (
 	"gossip/internal/real/client"
 )
 
+// inputHint is the hint for a standard input that cannot be read.
+const inputHint = "pipe the lines into the command, or end it with < FILE"
+
 // lineWindow is how many messages may wait for their reply: enough to keep a node busy.
 const lineWindow = 1024
 
@@ -156,9 +159,7 @@ func (s *lineStream) endError(ctx context.Context, err error) error {
 			"each line is a message of at most "+text.FormatSize(gossip.DefaultTextLimit))
 	case !errors.Is(s.readErr, io.EOF):
 		reason := cmp.Or(errors.Unwrap(s.readErr), s.readErr) // without the name of the file
-		return problem.WithHint(fmt.Errorf("read standard input: %w; %s", reason, accepted),
-			fmt.Sprintf("redirect a file (gossip send-message %[1]d - <texts) "+
-				"or use a pipe (seq 5 | gossip send-message %[1]d -)", node))
+		return problem.WithHint(fmt.Errorf("read standard input: %w; %s", reason, accepted), inputHint)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 	"gossip/internal/core/crdt"
@@ -118,11 +119,8 @@ func (o *Origin) currentNetwork() (*cluster.Network, error) {
 	}
 
 	if err := network.CheckNode(o.Node); err != nil {
-		return nil, &problem.Error{
-			Kind: problem.KindOf(err),
-			Text: fmt.Sprintf("node %d was removed from the network", o.Node),
-			Hint: "send the remaining lines to another node; gossip list-nodes shows them",
-		}
+		return nil, problem.Newf(problem.KindOf(err), "node %d was removed from the network", o.Node).
+			WithHint("send the remaining lines to another node").WithCommand(text.ListNodes())
 	}
 	return network, nil
 }

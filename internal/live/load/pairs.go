@@ -33,8 +33,7 @@ func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
 			return problem.Usagef("line %d is too long: it has more than %d KiB", lines.Number(), maxPairLine/1024).
 				WithHint(pairHint)
 		case err != nil:
-			return problem.Usagef("read standard input: %v", cmp.Or(errors.Unwrap(err), err)).
-				WithHint("redirect a file (gossip set - <pairs) or use a pipe (echo color green | gossip set -)")
+			return problem.Usagef("read standard input: %v", cmp.Or(errors.Unwrap(err), err)).WithHint(inputHint)
 		}
 
 		w, err := parsePair(lines.Number(), line)

@@ -85,12 +85,12 @@ func TestAFailedSetSaysWhereToContinue(t *testing.T) {
 	t.Parallel()
 	err := writeTo(t, &client.RemoteError{Write: &wire.RefusedWrite{Reason: errors.New("full"), Applied: 4}})
 	assert.Equal(t, &problem.Error{Kind: problem.Failed, Text: "line 51: full; 25 writes were applied",
-		Hint: "to continue at line 51, use tail -n +51 FILE | gossip set -"}, err)
+		Hint: "to continue at line 51, pipe tail -n +51 FILE into the same command"}, err)
 
 	const unknown = "; 21 writes were applied, and up to 9 more may have been"
 	err = writeTo(t, context.DeadlineExceeded)
 	assert.Equal(t, &problem.Error{Kind: problem.TimedOut, Text: "context deadline exceeded" + unknown,
-		Hint: "to continue at line 43, use tail -n +43 FILE | gossip set -"}, err)
+		Hint: "to continue at line 43, pipe tail -n +43 FILE into the same command"}, err)
 	assert.EqualError(t, writeTo(t, context.Canceled), "interrupted"+unknown)
 }
 

@@ -98,7 +98,7 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	}
 
 	if len(r.origins) == 0 {
-		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
+		return 0, problem.Newf(problem.TimedOut, "no node responds").WithCommand(text.ListNodes())
 	}
 
 	bytesAtAllNodes := bytesPerMessage * int64(len(r.nodes))
@@ -123,8 +123,6 @@ func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
 	r.note(note.Newf("%s Byzantine and not counted", text.NodesAre(byzantine)))
 	return slices.DeleteFunc(infos, func(n cluster.NodeInfo) bool { return slices.Contains(byzantine, n.ID) })
 }
-
-func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }
 
 // measure publishes the messages, waits for them, and counts their deliveries. If ctx ends, the messages that
 // were accepted until then still count.
@@ -274,11 +272,7 @@ func (r *run) noneAccepted() error {
 		unanswered += n.unanswered
 	}
 
-	err := &problem.Error{
-		Kind: problem.Failed,
-		Text: "no node accepted a message",
-		Hint: r.hint() + " shows the state of the nodes",
-	}
+	err := problem.Newf(problem.Failed, "no node accepted a message").WithCommand(text.ListNodes())
 	switch {
 	case unanswered > 0:
 		err.Kind = problem.TimedOut

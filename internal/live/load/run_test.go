@@ -6,11 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
+
 	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
-
-	"github.com/stretchr/testify/assert"
 )
 
 // Nodes with the same reason are named together.
@@ -63,7 +64,7 @@ func TestNothingWasAccepted(t *testing.T) {
 			err := r.noneAccepted()
 			assert.EqualError(t, err, tt.want)
 			assert.ErrorIs(t, err, tt.kind)
-			assert.Contains(t, problem.HintOf(err), "gossip list-nodes")
+			assert.Contains(t, problem.AdviceOf(err).Commands, text.ListNodes())
 		})
 	}
 }

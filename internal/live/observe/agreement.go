@@ -77,7 +77,7 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 		_, err = Ask(ctx, network, dead[0], request)
 	}
 	if err == nil {
-		err = &problem.Error{Text: "no node answers", Hint: text.NodesHint}
+		err = problem.Newf(problem.Failed, "no node answers").WithCommand(text.ListNodes())
 	}
 	return nil, a, err
 }
@@ -223,13 +223,12 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 }
 
 func errDisagreement(a *Agreement, timeout time.Duration, faults []record.Fault) error {
-	hint := cmp.Or(faultsHint(faults, record.Fault.Blocks), "the change may still be spreading; try a longer --timeout")
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("the nodes still give %d different answers after %v",
-			len(groupByAnswer(a.answers)), timeout),
-		Hint: hint,
+	advice := faultsAdvice(faults, record.Fault.Blocks)
+	if advice.IsEmpty() {
+		advice.Hint = "the change may still be spreading; try a longer --timeout"
 	}
+	return problem.Newf(problem.Missed, "the nodes still give %d different answers after %v",
+		len(groupByAnswer(a.answers)), timeout).WithAdvice(advice)
 }
 
 // withNewAnswers returns order with the new answers of a appended, the most common new answer first.

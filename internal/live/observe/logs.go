@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/statedir"
 )
@@ -69,18 +70,12 @@ func (l LogLine) MarshalJSON() ([]byte, error) {
 func OpenLogs(home cluster.StateDir, network string, node int) (*Logs, error) {
 	l := &Logs{dir: filepath.Join(home.Path, network), node: node, files: make(map[int]*logFile)}
 	if hasLogs := l.find(); !hasLogs {
-		return nil, &problem.Error{
-			Kind: problem.NotRunning,
-			Text: fmt.Sprintf("there are no logs for a network named %q", network),
-			Hint: "gossip start-network -N " + network,
-		}
+		return nil, problem.Newf(problem.NotRunning, "there are no logs for a network named %q", network).
+			Offer("to start it", "start-network")
 	}
 	if len(l.files) == 0 { // only other nodes have logs
-		return nil, &problem.Error{
-			Kind: problem.NoSuchNode,
-			Text: fmt.Sprintf("network %q has no log for node %d", network, node),
-			Hint: "gossip list-nodes -N " + network,
-		}
+		return nil, problem.Newf(problem.NoSuchNode, "network %q has no log for node %d", network, node).
+			WithCommand(text.ListNodes())
 	}
 	return l, nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
@@ -91,33 +92,33 @@ func noPathText(cutOff []int, origin int) string {
 	return fmt.Sprintf("%s %s no path from node %d", text.Nodes(cutOff), have, origin)
 }
 
-// hint says how the nodes that are cut off can get a path from the origin. It names the first remedy that helps.
-func (p paths) hint(cutOff []int, origin int) string {
+// advice says how the nodes that are cut off can get a path from the origin. It names the first remedy that helps.
+func (p paths) advice(cutOff []int, origin int) problem.Advice {
 	helps := func(changed paths) bool { return len(changed.cutOff([]int{origin}, cutOff)) < len(cutOff) }
 
 	// gossip heal ends all faults except link settings such as loss, which have no Kind.
 	healed := p.without(func(f record.Fault) bool { return f.Kind != 0 })
 	if helps(healed) {
-		return faultsHint(p.rec.Faults, func(f record.Fault) bool { return f.Blocks() || f.Kind == fault.Down })
+		return faultsAdvice(p.rec.Faults, func(f record.Fault) bool { return f.Blocks() || f.Kind == fault.Down })
 	}
 
 	// Now end the link settings too, which are the only faults that remain in healed.
 	lossless := healed.without(func(record.Fault) bool { return true })
 	if helps(lossless) {
-		return "the links lose every packet; gossip heal loss ends that"
+		return problem.Offer("the links lose every packet; to end that", "heal", "loss")
 	}
 
 	withoutTopic := healed
 	withoutTopic.topic = ""
 	if helps(withoutTopic) {
-		return subscribersHint(origin)
+		return problem.Advice{Hint: subscribersHint(origin)}
 	}
 
 	restarted := healed
 	restarted.dead = nil
 	if helps(restarted) {
 		list := strings.ReplaceAll(text.Ranges(healed.dead), " ", "")
-		return text.NodesAre(healed.dead) + " dead; run gossip restart-node " + list
+		return problem.Offer(text.NodesAre(healed.dead)+" dead", "restart-node", list)
 	}
-	return fmt.Sprintf("the network is split; gossip connect %d %d adds a link", origin, cutOff[0])
+	return problem.Offer("the network is split; to add a link", "connect", origin, cutOff[0])
 }

@@ -11,7 +11,7 @@ import (
 func TestWhatBecomesOfAMissedGoal(t *testing.T) {
 	for _, row := range catalog.Protocols() {
 		for _, several := range []bool{false, true} {
-			assert.Contains(t, missedHint(row, several), "gossip ", row.Name)
+			assert.NotEmpty(t, missedAdvice(row, several).Commands, row.Name)
 		}
 	}
 }

@@ -80,10 +80,8 @@ func KeyOwnedBy(ctx context.Context, network *cluster.Network, node int) (string
 	if key := ring.New(members).OwnedKeys()[gossip.NodeID(node)]; key != "" {
 		return key, nil
 	}
-	return "", &problem.Error{
-		Text: fmt.Sprintf("found no key that node %d owns in the rings of the nodes", node),
-		Hint: "gossip locate shows which nodes have tokens, and their shares",
-	}
+	return "", problem.Newf(problem.Failed, "found no key that node %d owns in the rings of the nodes", node).
+		Offer("to see which nodes have tokens, and their shares", "locate")
 }
 
 // ringCache holds rings by their digests. Without it, each question would fetch all tokens from all nodes, which

@@ -76,13 +76,10 @@ func checkSubscribers(ctx context.Context, p paths, origin *client.Client, o Ori
 
 	id := origin.Identity().Node
 	if len(p.liveSubscribers()) == 0 && o.Wait != nil {
-		return &problem.Error{
-			Kind: problem.Missed,
-			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
-				o.Topic),
-			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " +
-				text.ShellArgument(o.Topic) + " adds one",
-		}
+		return problem.Newf(problem.Missed,
+			"nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed", o.Topic).
+			Offer("to list the subscriptions", "list-topics").
+			WithCommand(problem.NewCommand("to subscribe all nodes", "subscribe", "all").WithText(o.Topic))
 	}
 
 	peers, err := origin.Peers(ctx)
@@ -103,7 +100,7 @@ func (p paths) topicWarning(origin int, peers []wire.Peer) string {
 	subscribes := func(peer wire.Peer) bool { return slices.Contains(live, peer.ID) }
 	switch {
 	case len(live) == 0:
-		return fmt.Sprintf("no live node subscribes to topic %q; gossip list-topics shows the subscriptions", topic)
+		return fmt.Sprintf("no live node subscribes to topic %q; list-topics shows the subscriptions", topic)
 	case slices.Equal(live, []int{origin}):
 		return "" // the message need not leave the origin
 	case !slices.ContainsFunc(peers, subscribes):
@@ -130,7 +127,7 @@ func (w *Waiter) topicHint(rec record.Network, origin int) string {
 
 func subscribersHint(origin int) string {
 	return fmt.Sprintf("only subscribers forward the messages of a topic, so each needs a path of subscribers to "+
-		"node %d; gossip subscribe adds subscribers", origin)
+		"node %d; the command subscribe adds subscribers", origin)
 }
 
 // markOutsiders marks the nodes that do not subscribe to the topic of the message, so that a summary leaves

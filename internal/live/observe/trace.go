@@ -382,11 +382,9 @@ func notFoundError(query string, replied int) error {
 	if replied == 1 {
 		sentence = fmt.Sprintf("the only responding node does not have the message %q", excerpt)
 	}
-	return &problem.Error{
-		Kind: problem.NoSuchNode, // this kind also stands for a message that does not exist
-		Text: sentence,
-		Hint: "give the whole text or the ID of a message; this traces the newest one:\ngossip trace",
-	}
+	// The kind NoSuchNode also stands for a message that does not exist.
+	return problem.Newf(problem.NoSuchNode, "%s", sentence).
+		WithHint("give the whole text or the ID of a message").Offer("to trace the newest one", "trace")
 }
 
 // ambiguousError is the error for a text that several messages have. Its hint lists the latest of these messages.

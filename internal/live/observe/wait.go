@@ -108,7 +108,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, origin int, o Orig
 	if len(w.clients) == 0 && len(w.byzantine) > 0 {
 		return nil, problem.Usagef("all live %[1]ss are Byzantine, so there is no honest %[1]s to wait for",
 			nodeNoun(o.Topic)).
-			WithHint("gossip heal clears the faults")
+			Offer("to clear the faults", "heal")
 	}
 	if len(w.byzantine) > 0 {
 		o.Note(note.Newf("%s Byzantine and not counted", text.NodesAre(w.byzantine)))
@@ -116,7 +116,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, origin int, o Orig
 
 	corrupts := func(id int) bool { return rec.Conduct(id).Forwarding() == gossip.Corrupts }
 	if !rec.NodeSettings().Signed && slices.ContainsFunc(w.byzantine, corrupts) {
-		o.Note(note.Newf("without --signed, a node with a changed text counts as reached; gossip trace lists them"))
+		o.Note(note.Newf("without --signed, a node with a changed text counts as reached; trace lists them"))
 	}
 	return w, nil
 }
@@ -164,9 +164,9 @@ type tally struct {
 	lacking     []int           // the nodes that lacked messages at the end of the wait
 	unreachable []int           // the nodes whose host does not respond
 
-	cutOff         []int  // the nodes that had no path when paths were checked
-	cutOffHint     string // how these nodes can get a path
-	hasTooFewPaths bool   // the goal cannot be met, because too many nodes will stay without a path
+	cutOff         []int          // the nodes that had no path when paths were checked
+	cutOffAdvice   problem.Advice // how these nodes can get a path
+	hasTooFewPaths bool           // the goal cannot be met, because too many nodes will stay without a path
 }
 
 // add records the result of Waiter.await for one node.
@@ -214,9 +214,9 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	case len(t.unreachable) > 0:
 		slices.Sort(t.unreachable)
 		return result, w.unattainableError(result, text.NodesAre(t.unreachable)+" unreachable",
-			"gossip list-nodes shows the hosts and, once they are reachable, each node's message count")
+			problem.Offer("to see the hosts and, once they are reachable, each node's message count", "list-nodes"))
 	case t.hasTooFewPaths:
-		return result, w.unattainableError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffHint)
+		return result, w.unattainableError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffAdvice)
 	}
 	return result, w.timeoutError(ctx, result, t, wanted)
 }

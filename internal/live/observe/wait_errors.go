@@ -15,13 +15,10 @@ import (
 )
 
 // unattainableError is the error for a goal that became unattainable before the timeout.
-func (w *Waiter) unattainableError(s *Spread, reason, hint string) error {
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s",
-			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes), &w.Coverage, reason),
-		Hint: hint,
-	}
+func (w *Waiter) unattainableError(s *Spread, reason string, advice problem.Advice) error {
+	return problem.Newf(problem.Missed, "reached only %d of %s (%s), but the goal was %v: %s",
+		s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes), &w.Coverage, reason).
+		WithAdvice(advice)
 }
 
 // timeoutError is the error when too few nodes were reached in time.
@@ -32,9 +29,8 @@ func (w *Waiter) timeoutError(ctx context.Context, s *Spread, t *tally, wanted w
 		lack = "lacks"
 	}
 
-	several := wanted.Messages > 0
 	what := "the message"
-	if several {
+	if wanted.Messages > 0 {
 		what = "some of the messages"
 	}
 
@@ -43,47 +39,52 @@ func (w *Waiter) timeoutError(ctx context.Context, s *Spread, t *tally, wanted w
 		within += " after the protocol's timers"
 	}
 
+	return problem.Newf(problem.Missed, "reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
+		s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes),
+		within, &w.Coverage, text.Nodes(t.lacking), lack, what).
+		WithAdvice(w.timeoutAdvice(ctx, t, wanted))
+}
+
+// timeoutAdvice names the most likely reason why a wait has timed out.
+func (w *Waiter) timeoutAdvice(ctx context.Context, t *tally, wanted wire.AwaitRequest) problem.Advice {
 	rec := w.network.Record()
-	pathHint := ""
+	var ofPaths problem.Advice
 	if p, ok := w.findPaths(ctx); ok { // faults, links and subscriptions may have changed during the wait
 		rec = p.rec
-		pathHint = p.explainLack(t, wanted.Origin)
+		ofPaths = p.explainLack(t, wanted.Origin)
 	}
-	hint := cmp.Or(
-		faultsHint(rec.Faults, record.Fault.Blocks),
-		pathHint,
-		w.topicHint(rec, wanted.Origin),
-		w.pendingHint(ctx, rec.ProtocolInfo()),
-		missedHint(rec.ProtocolInfo(), several),
-	)
 
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
-			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes),
-			within, &w.Coverage, text.Nodes(t.lacking), lack, what),
-		Hint: hint,
+	if ofFaults := faultsAdvice(rec.Faults, record.Fault.Blocks); !ofFaults.IsEmpty() {
+		return ofFaults
 	}
+	if !ofPaths.IsEmpty() {
+		return ofPaths
+	}
+	if hint := cmp.Or(w.topicHint(rec, wanted.Origin), w.pendingHint(ctx, rec.ProtocolInfo())); hint != "" {
+		return problem.Advice{Hint: hint}
+	}
+	return missedAdvice(rec.ProtocolInfo(), wanted.Messages > 0)
 }
 
-// explainLack says which of the nodes that lack a message can no longer get it, and why. It returns "" if all can.
-func (p paths) explainLack(t *tally, origin int) string {
+// explainLack says which of the nodes that lack a message can no longer get it, and why. It is empty if all can.
+func (p paths) explainLack(t *tally, origin int) (advice problem.Advice) {
 	holders := slices.DeleteFunc(append([]int{origin}, t.reached...), p.isDead)
 	if cutOff := p.cutOff(holders, t.lacking); len(cutOff) > 0 {
-		return noPathText(cutOff, origin) + "\n" + p.hint(cutOff, origin)
+		advice = p.advice(cutOff, origin)
+		advice.Hint = strings.TrimSpace(noPathText(cutOff, origin) + "\n" + advice.Hint)
 	}
-	return ""
+	return advice
 }
 
-// faultsHint names the faults for which isCause is true, one per line. It returns "" if there are none.
-func faultsHint(faults []record.Fault, isCause func(record.Fault) bool) string {
-	var lines []string
+// faultsAdvice offers to clear each fault for which isCause is true. It is empty if there are none.
+func faultsAdvice(faults []record.Fault, isCause func(record.Fault) bool) (advice problem.Advice) {
 	for _, f := range faults {
 		if isCause(f) {
-			lines = append(lines, fmt.Sprintf("the fault %s is active; gossip heal %s clears it", f.Quoted(), f.Name))
+			heal := problem.NewCommand("the fault "+f.Quoted()+" is active; to clear it", "heal", f.Name)
+			advice.Commands = append(advice.Commands, heal)
 		}
 	}
-	return strings.Join(lines, "\n")
+	return advice
 }
 
 // pendingHint says that the user's timeout was too short for the timers of the protocol. It returns "" if no node has
@@ -105,20 +106,19 @@ func (w *Waiter) pendingHint(ctx context.Context, protocol gossip.ProtocolInfo) 
 		"omit --timeout to wait for these timers", protocol.Name)
 }
 
-// missedHint says what happens to messages that did not reach enough nodes in time. several is true if the wait was for
-// a number of messages, and false if it was for one particular message.
-func missedHint(protocol gossip.ProtocolInfo, several bool) string {
-	mayDieOut := protocol.Name != "" && !protocol.Reliable
-	switch {
-	case mayDieOut && several:
-		return fmt.Sprintf("protocol %s does not guarantee delivery, so messages may have died out; "+
-			"gossip list-nodes shows how many each node has", protocol.Name)
-	case mayDieOut:
-		return fmt.Sprintf("protocol %s does not guarantee delivery, so the message may have died out; "+
-			"gossip trace shows how far it spread", protocol.Name)
-	case several:
-		return "the messages may still be spreading, so try a longer --timeout; " +
-			"gossip list-nodes shows how many each node has"
+// missedAdvice says what happens to messages that did not reach enough nodes in time. several is true if the wait was
+// for a number of messages, and false if it was for one particular message.
+func missedAdvice(protocol gossip.ProtocolInfo, several bool) problem.Advice {
+	what := "the message"
+	advice := problem.Offer("to see how far it has spread", "trace")
+	if several {
+		what = "the messages"
+		advice = problem.Offer("to see how many each node has", "list-nodes")
 	}
-	return "the message may still be spreading, so try a longer --timeout; gossip trace shows its progress"
+
+	advice.Hint = what + " may still be spreading, so try a longer --timeout"
+	if protocol.Name != "" && !protocol.Reliable {
+		advice.Hint = fmt.Sprintf("protocol %s does not guarantee delivery, so %s may have died out", protocol.Name, what)
+	}
+	return advice
 }

@@ -52,7 +52,7 @@ func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	}
 
 	t.cutOff = cutOff
-	t.cutOffHint = p.hint(cutOff, origin)
+	t.cutOffAdvice = p.advice(cutOff, origin)
 
 	mayEnd := func(f record.Fault) bool { return f.IsTimed || w.AwaitsHeal }
 	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.awaited)

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
@@ -122,8 +121,8 @@ func (p *processes) run(ctx context.Context) (outcome, error) {
 	stopping, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 	defer cancel()
 	if err := p.running.Stop(stopping); err != nil {
-		return outcome{}, problem.WithHint(fmt.Errorf("the network could not be stopped: %w", err),
-			"gossip stop-network --all --state-dir "+text.ShellWord(dir))
+		return outcome{}, problem.Wrap(err, "the network could not be stopped").
+			WithCommand(problem.ExactCommand("to try again", "stop-network", "--all", "--state-dir", dir))
 	}
 	return real, errors.Join(err, os.RemoveAll(dir))
 }

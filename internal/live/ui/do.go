@@ -47,9 +47,9 @@ func (o Options) runCommand(ctx context.Context, words []string) (string, error)
 	defer os.Remove(stderr.Name())
 	defer stderr.Close()
 
+	words = slices.Concat(words[:1], o.target().Flags(), words[1:])
 	command := exec.CommandContext(ctx, o.StateDir.Executable, words...)
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
-	command.Env = append(os.Environ(), "GOSSIP_STATE_DIR="+o.StateDir.Path, "GOSSIP_NETWORK="+o.Network)
 	command.Stderr = stderr
 	result, err := readResult(command, isFault)
 

@@ -1,12 +1,16 @@
 package ui
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
+	"os"
 	"sync/atomic"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/proc"
 	"gossip/internal/web"
 	"gossip/internal/web/recording"
@@ -61,4 +65,15 @@ func readRequest(r *http.Request, request any, fields string) error {
 			WithHint("send a JSON object with " + fields)
 	}
 	return nil
+}
+
+// target returns the flags with which a command in the user's shell selects the network of the page.
+func (o Options) target() (t text.Target) {
+	if o.Network != cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default") {
+		t.Network = o.Network
+	}
+	if root, _ := statedir.DefaultRoot(os.Getenv); root != o.StateDir.Path {
+		t.StateDir = o.StateDir.Path
+	}
+	return t
 }

@@ -51,7 +51,8 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 
 		network, err := o.StateDir.Open(o.Network)
 		if err != nil {
-			send("ended", map[string]string{"message": err.Error(), "hint": problem.HintOf(err)})
+			hint := o.target().Hint(problem.AdviceOf(err))
+			send("ended", map[string]string{"message": err.Error(), "hint": hint})
 			continue
 		}
 

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"os"
 	"slices"
 	"strconv"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/cluster/statedir"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -58,14 +56,7 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 		Topologies:      topologies,
 		DefaultTopology: defaultStartTopology,
 	}
-
-	defaultNetwork := cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default")
-	if o.Network != defaultNetwork {
-		s.Flags = append(s.Flags, "-N", o.Network)
-	}
-	if root, _ := statedir.DefaultRoot(os.Getenv); root != o.StateDir.Path {
-		s.Flags = append(s.Flags, "--state-dir", o.StateDir.Path)
-	}
+	s.Flags = append(s.Flags, o.target().Flags()...)
 	return s, nil
 }
 

@@ -39,6 +39,12 @@ func Suggest(typed string) (corrected string, ok bool) {
 	return corrected, true
 }
 
+// NamesNodes reports whether a typed fault says which nodes it affects. If it does not, Suggest chooses some.
+func NamesNodes(typed string) bool {
+	d, ok := newDraft(typed)
+	return ok && len(d.targets) > 0
+}
+
 // attackWord is the word for a crash of hubs.
 const attackWord = "attack"
 
@@ -50,7 +56,7 @@ var respellings = []struct{ pattern, replacement string }{
 	{`^(hubs|random) ([\d.]+%?)( |$)`, "$2 $1$3"},
 	{`(\d)(?:-|\s*\.{2,3}\s*)(\d)`, "$1..$2"},
 	{`\s*(<->|->|\|)\s*`, " $1 "},
-	{`\b(?:and|between|vs|links?|the)\b|/`, " "},
+	{`\b(?:and|between|vs|the)\b|/`, " "},
 	{`\b(?:gossip-)?nodes?[ -]?([\d,.]+)( |$)`, "$1$2"},
 	{`\bhalf\b`, "50%"},
 	{`(%|\ball)\s+(?:of\s+)?nodes\b`, "$1"},
@@ -68,6 +74,7 @@ var (
 	secondSidePattern = lazyre.New(`^\s*(\S+)\s+(from|to)\s+([\d,.]+|rest|all)( |$)`)
 	// linkPattern matches a single link such as 3-9, which in a cut is not a range.
 	linkPattern   = lazyre.New(`^(?:link )?(\d+)-(\d+)($| (?:at|for|by) )`)
+	linkWord      = lazyre.New(`\blinks?\b`)
 	numberPattern = lazyre.New(`^\d+(\.\d+)?$`)
 )
 
@@ -94,6 +101,7 @@ func newDraft(typed string) (*draft, bool) {
 	rest := strings.Join(words[1:], " ")
 	if kind.separator == arrow {
 		rest = linkPattern().ReplaceAllString(rest, "$1 <-> $2$3")
+		rest = linkWord().ReplaceAllString(rest, " ")
 	}
 	for _, r := range respellings {
 		rest = regexp.MustCompile(r.pattern).ReplaceAllString(rest, r.replacement)

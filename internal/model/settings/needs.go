@@ -18,11 +18,14 @@ type Need struct {
 	AtAnyPoint bool
 }
 
-// newNeed returns a need with a fixed error and hint. The format has one verb, for the name of the setting.
-func newNeed(format, hint string, holds func(*Network) bool) *Need {
+// newNeed returns a need with a fixed error and hint. The format has one verb, for the name of the setting. For missing,
+// see problem.Advice.
+func newNeed(format, hint string, holds func(*Network) bool, missing ...string) *Need {
 	return &Need{
 		Holds: holds,
-		Error: func(subject string, _ *Network) error { return problem.Usagef(format, subject).WithHint(hint) },
+		Error: func(subject string, _ *Network) error {
+			return problem.Usagef(format, subject).WithHint(hint).Lacking(missing...)
+		},
 	}
 }
 
@@ -44,7 +47,7 @@ var (
 
 	rateForPoisson = newNeed("%s poisson needs a rate: without one, all messages are published at once",
 		"add --rate 10, or omit --arrivals",
-		func(n *Network) bool { return !n.Load.IsPoisson || n.Load.Rate > 0 })
+		func(n *Network) bool { return !n.Load.IsPoisson || n.Load.Rate > 0 }, "--rate", "10")
 
 	Urgent = newNeed("%s needs urgent messages, but the run has none", "omit it, or add --urgent 10%",
 		func(n *Network) bool { return n.Load.Urgent != nil })

@@ -45,7 +45,7 @@ func (s Section) usualReasons() []Reason {
 	case StorageSection:
 		return []Reason{{Measuring | Advise, "its nodes store data only for the length of a run"}}
 	case RunSection:
-		return []Reason{{StartNetwork, "it starts one network, which runs until gossip stop-network"}}
+		return []Reason{{StartNetwork, "it starts one network, which runs until you stop it"}}
 
 	case OutputSection:
 		return []Reason{

@@ -216,11 +216,12 @@ var (
 		func(n *Network) bool { return !n.Rounds.Synchronous })
 
 	rounds = newNeed("%s applies only to synchronous rounds", "add --synchronous",
-		func(n *Network) bool { return n.Rounds.Synchronous })
+		func(n *Network) bool { return n.Rounds.Synchronous }, "--synchronous")
 
 	limitToHunt = newNeed("%s needs a connection limit: without one, no contact is rejected",
 		"add --connection-limit 1, or omit --hunt",
-		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 })
+		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 },
+		"--connection-limit", "1")
 
 	randomLatency = newNeed("%s has no effect, because no latency is random", "",
 		func(n *Network) bool { return !n.Links.HasFixedLatency() })

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/keytls"
@@ -45,13 +46,15 @@ func (e *ClosedError) Error() string {
 	return fmt.Sprintf("node %d closed the connection before it answered", e.Node)
 }
 
-// Hint says what to do next, if the node is known.
-func (e *ClosedError) Hint() string {
+// Advice says what to do next, if the node is known.
+func (e *ClosedError) Advice() problem.Advice {
 	if e.Node == 0 {
-		return ""
+		return problem.Advice{}
 	}
-	return fmt.Sprintf(
-		"gossip list-nodes shows whether it is still running; gossip restart-node %d restarts it", e.Node)
+	return problem.Advice{Commands: []problem.Command{
+		problem.NewCommand("to see whether it is still running", "list-nodes"),
+		problem.NewCommand("to restart it", "restart-node", e.Node),
+	}}
 }
 
 // Dial connects to a node and asks for its identity.

@@ -183,7 +183,7 @@ func (c *Client) TraceKey(ctx context.Context, key gossip.Key) (_ wire.TracedMes
 		node := c.identity.Node
 		err = fmt.Errorf("node %d runs an earlier release of gossip, which shows only its latest %d messages",
 			node, wire.MaxTraced)
-		err = problem.WithHint(err, restartHint(node))
+		err = problem.WithAdvice(err, restartAdvice(node))
 	}
 	return wire.TracedMessage{}, false, err
 }

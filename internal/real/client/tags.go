@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/tag"
 	"gossip/internal/core/wire"
 )
@@ -17,8 +18,8 @@ func (e *FixedTagsError) Error() string {
 	return fmt.Sprintf("node %d runs an earlier release of gossip, which cannot change tags or sample by them", e.Node)
 }
 
-// Hint says what to do next.
-func (e *FixedTagsError) Hint() string { return restartHint(e.Node) }
+// Advice says what to do next.
+func (e *FixedTagsError) Advice() problem.Advice { return restartAdvice(e.Node) }
 
 // ChangeTags either sets or removes tags. An empty change only returns the current tags of the node.
 func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.TagsReply, err error) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/wire"
 )
 
@@ -15,11 +16,11 @@ func (e *NoTopicsError) Error() string {
 	return fmt.Sprintf("node %d runs an earlier release of gossip, which has no topics", e.Node)
 }
 
-// Hint says what to do next.
-func (e *NoTopicsError) Hint() string { return restartHint(e.Node) }
+// Advice says what to do next.
+func (e *NoTopicsError) Advice() problem.Advice { return restartAdvice(e.Node) }
 
-func restartHint(node int) string {
-	return fmt.Sprintf("gossip restart-node %d restarts it with this release", node)
+func restartAdvice(node int) problem.Advice {
+	return problem.Offer("to restart it with this release", "restart-node", node)
 }
 
 // CheckTopics returns a *NoTopicsError if the node does not know topics.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/core/wire"
 )
 
@@ -16,8 +17,8 @@ func (e *NoPriorityError) Error() string {
 	return fmt.Sprintf("node %d runs an earlier release of gossip, which has no urgent messages", e.Node)
 }
 
-// Hint says what to do next.
-func (e *NoPriorityError) Hint() string { return restartHint(e.Node) }
+// Advice says what to do next.
+func (e *NoPriorityError) Advice() problem.Advice { return restartAdvice(e.Node) }
 
 // CheckUrgent returns a *NoPriorityError if the node does not know urgent messages.
 func (c *Client) CheckUrgent(ctx context.Context) error {

@@ -95,7 +95,7 @@ func (d *driver) checkWritable() error {
 
 func (d *driver) writeForClient(w *crdt.Write) error {
 	if strings.HasPrefix(w.Key, tag.Prefix) {
-		return fmt.Errorf("keys that begin with %s are reserved for node tags; change tags with gossip set-tag or %s",
+		return fmt.Errorf("keys that begin with %s are reserved for node tags; change tags with set-tag or %s",
 			tag.Prefix, wire.VerbTag)
 	}
 	if err := d.checkWritable(); err != nil {
@@ -132,7 +132,7 @@ func (c Config) largerStoreAdvice() string {
 	case c.StartID == "": // the node is run by hand
 		return "restart the node with a larger --store-limit"
 	}
-	return "stop the network, and run gossip start-network --resume -N " + c.Network + " with a larger --store-limit"
+	return "stop the network, and resume it with a larger --store-limit"
 }
 
 func (d *driver) stateUsage() crdt.Usage {
@@ -209,7 +209,7 @@ func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) 
 
 	return n.change(func(d *driver) (bool, error) {
 		if d.lies.claim != "" {
-			return false, errors.New("a lie fault sets the value of this node; gossip heal clears it")
+			return false, errors.New("a lie fault sets the value of this node; heal that fault first")
 		}
 
 		amount := *query.Input - d.cfg.value()

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"strconv"
-	"strings"
 
 	"gossip/internal/base/text"
 	"gossip/internal/study/experiment"
@@ -51,14 +50,9 @@ func (r *Report) AddDraft(ctx context.Context) error {
 	}
 
 	arguments := p.arguments(p.size, faults...)
-	words := []string{"gossip", "simulate"}
-	for _, argument := range arguments {
-		words = append(words, text.ShellWord(argument))
-	}
-
 	r.Draft = &Draft{
 		Incident:     r.shown.Number,
-		Command:      strings.Join(words, " "),
+		Command:      "gossip simulate " + text.ShellLine(arguments...),
 		Arguments:    arguments,
 		Nodes:        text.OrEmpty(p.nodes),
 		FailedProbes: p.failedProbes,

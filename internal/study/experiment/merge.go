@@ -16,7 +16,7 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
+const remakeHint = "run that shard again, and save its whole output"
 
 // CheckMerge returns the error with which Merge would refuse its arguments before it reads a file.
 func CheckMerge(s *scenario.Scenario, paths []string) error {

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -76,8 +77,7 @@ func (s Selection) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err error) {
 		}
 
 		ids, err := h.FindAll(list)
-		// NodesHint is about a running network, and a replay has none, so replace the hint.
-		if problem.HintOf(err) == text.NodesHint {
+		if errors.Is(err, text.ErrNotANode) && problem.HintOf(err) == "" {
 			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
 		}
 		if err != nil {

@@ -95,7 +95,7 @@ func chooseOverTime(d *experiment.Design) (f Figure, _ error) {
 			WithHint("choose what to plot, like --per time --metric messages")
 	case !d.AnyPoint(scenario.Point.Publishes):
 		return f, problem.Usagef("the default plot is the coverage, but the runs have no messages").
-			WithHint("add --per time, or choose what to plot with --metric")
+			WithHint("add --per time, or choose what to plot with --metric").Lacking("--per", "time")
 	default:
 		return chooseDelays(d)
 	}

@@ -114,8 +114,7 @@ func (s *Scenario) explainMisplaced(err error) error {
 		return problem.WithHint(err, fmt.Sprintf("the value of a switch follows an equals sign, as in --signed=%s "+
 			"or --compress=%[1]s", last))
 	case strings.HasSuffix(first, ".toml") && settings.AllDrivers.Has(s.Command):
-		return problem.WithHint(err,
-			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(first))
+		return problem.WithHint(err, "to read a scenario file, write --scenario "+text.ShellWord(first))
 	case filepath.Ext(first) != "" && !strings.Contains(first, ","):
 		return problem.WithHint(err, "to read a graph from a file, write file "+text.ShellWord(first))
 	}

@@ -192,7 +192,7 @@ func (l *lab) jobRuns() {
 	for _, line := range []string{"restart-node 2", "heal"} {
 		out := l.fails(exitFailed, line)
 		assert.Contains(l, out, "nomad job status gossip-"+l.name)
-		assert.Regexp(l, "gossip remove-node .* gossip add-node", out)
+		assert.Regexp(l, "remove-node and add-node", out)
 		assert.NotRegexp(l, "restart that slice|gossip slice", out)
 	}
 	env := l.env
@@ -205,7 +205,7 @@ func (l *lab) jobRuns() {
 	assert.Regexp(l, "warning: .* Nomad deletes them with the job: .* host host2 ", out)
 	assert.Equal(l, "stopped", l.field("list-networks", "networks.0.state"))
 	assert.Equal(l, "true", l.field("list-networks", "networks.0.holds_hosts"))
-	assert.Regexp(l, "(?s)hint: gossip stop-network -N "+l.name+".*stopped, holds hosts", l.do("list-networks"))
+	assert.Regexp(l, "(?s)to release them: gossip stop-network -N "+l.name+".*stopped, holds hosts", l.do("list-networks"))
 
 	f.set(func() { f.denied = "" })
 	l.env = nil // another shell finds the job, too
@@ -278,7 +278,7 @@ func (l *lab) keyIsLeft() {
 	require.NoError(l, cmd.Process.Signal(os.Interrupt))
 	require.Error(l, cmd.Wait())
 	assert.Contains(l, out.String(), "remove the key in nomad/jobs/gossip-"+l.name)
-	assert.Contains(l, out.String(), "retry with gossip stop-network -N "+l.name)
+	assert.Contains(l, out.String(), "to retry: gossip stop-network -N "+l.name)
 	assert.False(l, f.hasJob())
 	assert.Contains(l, l.do("list-networks"), "died, holds hosts")
 

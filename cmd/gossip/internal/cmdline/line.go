@@ -63,7 +63,7 @@ func (it Item) Words() []string {
 }
 
 // String returns the item, quoted for a shell.
-func (it Item) String() string { return quote(it.Words()) }
+func (it Item) String() string { return text.ShellLine(it.Words()...) }
 
 // Words returns the words of the line. The command comes first.
 func (l Line) Words() []string {
@@ -76,15 +76,7 @@ func (l Line) Words() []string {
 
 // String returns the whole command, quoted for a shell.
 func (l Line) String() string {
-	return l.Cmd.Root().Name() + " " + quote(l.Words())
-}
-
-func quote(words []string) string {
-	var quoted []string
-	for _, word := range words {
-		quoted = append(quoted, text.ShellWord(word))
-	}
-	return strings.Join(quoted, " ")
+	return l.Cmd.Root().Name() + " " + text.ShellLine(l.Words()...)
 }
 
 // Arguments returns the indexes of the items that are arguments.

@@ -3,6 +3,7 @@ package exit
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 
 	"gossip/internal/base/problem"
@@ -10,13 +11,20 @@ import (
 	"gossip/topology"
 )
 
-// Report is an error as users see it. Its JSON form must not change.
+// Report is an error as users see it.
 type Report struct {
-	Error string `json:"error"`
-	Hint  string `json:"hint"`
-	Code  int    `json:"code"`
+	Error      string
+	Advice     problem.Advice
+	Code       int
+	Incomplete bool // see MarkIncomplete
+}
 
-	Incomplete bool `json:"incomplete,omitempty"` // see MarkIncomplete
+// jsonReport is the JSON form of a Report, which must not change.
+type jsonReport struct {
+	Error      string `json:"error"`
+	Hint       string `json:"hint"`
+	Code       int    `json:"code"`
+	Incomplete bool   `json:"incomplete,omitempty"`
 }
 
 // MarkIncomplete says that an error may be due to missing state: the node has not fetched the shared state from its
@@ -51,17 +59,23 @@ func ReportOf(err error) Report {
 	}
 	return Report{
 		Error:      err.Error(),
-		Hint:       problem.HintOf(err),
+		Advice:     problem.AdviceOf(err),
 		Code:       kind.ExitCode(),
 		Incomplete: errors.As(err, new(incompleteError)),
 	}
 }
 
-// PrintText prints the error and its hint, wrapped for a terminal of the given width.
-func (r Report) PrintText(w io.Writer, width int) { text.WriteError(w, r.Error, r.Hint, width) }
+// PrintText prints the error and its hint, wrapped for a terminal of the given width. The commands are not wrapped.
+func (r Report) PrintText(w io.Writer, target text.Target, width int) {
+	text.WriteError(w, r.Error, r.Advice.Hint, width)
+	for _, line := range target.Lines(r.Advice.Commands...) {
+		fmt.Fprintln(w, "hint:", line)
+	}
+}
 
 // PrintJSON prints the error as one JSON line.
-func (r Report) PrintJSON(w io.Writer) {
-	line, _ := text.JSONLine(r) // cannot fail: the report has only plain fields
-	_, _ = w.Write(line)        // a failure could not be reported either
+func (r Report) PrintJSON(w io.Writer, target text.Target) {
+	report := jsonReport{Error: r.Error, Hint: target.Hint(r.Advice), Code: r.Code, Incomplete: r.Incomplete}
+	line, _ := text.JSONLine(report) // cannot fail: the report has only plain fields
+	_, _ = w.Write(line)             // a failure could not be reported either
 }

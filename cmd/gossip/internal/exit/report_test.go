@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/real/client"
 	"gossip/topology"
 )
@@ -47,7 +48,7 @@ func TestDiagnose(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			d := ReportOf(tt.err)
 			assert.Equal(t, tt.code, d.Code)
-			assert.Equal(t, tt.hint, d.Hint != "", d.Hint)
+			assert.Equal(t, tt.hint, !d.Advice.IsEmpty(), d.Advice)
 		})
 	}
 }
@@ -55,7 +56,7 @@ func TestDiagnose(t *testing.T) {
 func TestHints(t *testing.T) {
 	t.Parallel()
 	ended := &client.ClosedError{Node: 4, Addr: "h:1"}
-	restart := "gossip list-nodes shows whether it is still running; gossip restart-node 4 restarts it"
+	restart := "to see whether it is still running: gossip list-nodes\nto restart it: gossip restart-node 4"
 	for name, tt := range map[string]struct {
 		err  error
 		want string
@@ -67,25 +68,29 @@ func TestHints(t *testing.T) {
 		"the cluster has better": {&problem.Error{Text: "x", Err: ended, Hint: "better"}, "better"},
 		"a stranger that ended":  {&client.ClosedError{Addr: "h:1"}, ""},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tt.want, problem.HintOf(tt.err)) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tt.want, text.Target{}.Hint(problem.AdviceOf(tt.err))) })
 	}
 }
 
-func TestDiagnosisIsPrinted(t *testing.T) {
+func TestReportIsPrinted(t *testing.T) {
 	t.Parallel()
-	d := Report{Error: "no\x1b", Hint: "first\nsecond", Code: 1}
-	var text, json bytes.Buffer
-	d.PrintText(&text, 0)
-	d.PrintJSON(&json)
-	assert.Equal(t, "error: no\\x1b\nhint: first\nhint: second\n", text.String())
-	assert.Equal(t, `{"error":"no\u001b","hint":"first\nsecond","code":1}`+"\n", json.String())
+	r := ReportOf(problem.Newf(problem.Failed, "no\x1b").WithHint("first\nsecond").Offer("third", "heal", "is"))
+	target := text.Target{Network: "lab"}
+
+	var plain, json bytes.Buffer
+	r.PrintText(&plain, target, 20) // the command is longer, and is not wrapped
+	r.PrintJSON(&json, target)
+
+	assert.Equal(t, "error: no\\x1b\nhint: first\nhint: second\nhint: third: gossip heal is -N lab\n", plain.String())
+	assert.Equal(t, `{"error":"no\u001b","hint":"first\nsecond\nthird: gossip heal is -N lab","code":1}`+"\n",
+		json.String())
 }
 
 func TestErrorOfSeveralLines(t *testing.T) {
 	t.Parallel()
-	var text bytes.Buffer
-	ReportOf(errors.Join(errors.New("a"), errors.New("b\nhint: c"))).PrintText(&text, 0)
-	assert.Equal(t, "error: a\n  b\n  hint: c\n", text.String())
+	var plain bytes.Buffer
+	ReportOf(errors.Join(errors.New("a"), errors.New("b\nhint: c"))).PrintText(&plain, text.Target{}, 0)
+	assert.Equal(t, "error: a\n  b\n  hint: c\n", plain.String())
 }
 
 func TestExitStatusListsOnlyTheSpecialCodes(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
@@ -88,13 +89,14 @@ func splitFlags(cmd *cobra.Command) (everyday, others []string) {
 	return everyday, others
 }
 
-// Hint returns the help command to suggest to the user. The help must explain the flags that the user gave, and
-// extraFlags. If all of these are everyday flags, --help is enough. Otherwise Hint suggests the full help.
-func Hint(cmd *cobra.Command, extraFlags ...string) string {
+// Command returns the help command to suggest to the user. The help must explain the flags that the user gave, and
+// extraFlags. If all of these are everyday flags, --help is enough. Otherwise it is the full help.
+func Command(cmd *cobra.Command, extraFlags ...string) problem.Command {
+	path := strings.Fields(cmd.CommandPath())[1:]
 	_, onlyInFullHelp := splitFlags(cmd)
 	needsExplaining := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(extraFlags, name) }
 	if slices.ContainsFunc(onlyInFullHelp, needsExplaining) {
-		return FullCommand(cmd)
+		return problem.ExactCommand("", append([]string{"help"}, path...)...)
 	}
-	return cmd.CommandPath() + " --help"
+	return problem.ExactCommand("", append(path, "--help")...)
 }

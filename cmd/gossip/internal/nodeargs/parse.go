@@ -34,10 +34,9 @@ func WithNames[T any](c *running.Command, parse func(nodename.Table) (T, error))
 	}
 
 	result, err = parse(names)
-	failedToFindNode := err != nil && problem.HintOf(err) == text.NodesHint // errors about a node have this hint
-	if failedToFindNode && networkIsMissing {
-		err = problem.WithHint(err, fmt.Sprintf("names from a graph file need a running network, and there is "+
-			"none named %q\n%s", c.Network, text.NodesHint))
+	if errors.Is(err, text.ErrNotANode) && networkIsMissing {
+		hint := fmt.Sprintf("names from a graph file need a running network, and there is none named %q", c.Network)
+		err = problem.WithHint(err, hint)
 	}
 	return result, err
 }

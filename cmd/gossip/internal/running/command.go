@@ -1,6 +1,7 @@
 package running
 
 import (
+	"cmp"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/model/flags"
@@ -53,7 +55,7 @@ type Command struct {
 	Parsed bool           // the command line is valid, and the command has begun
 
 	HasOpened atomic.Bool // the command has opened the network
-	warnings  sync.Map    // the set of warnings that WarnOnce has printed
+	warnings  sync.Map    // the set of warnings that NoteOnce has printed
 	SlicePool *slice.Pool // the connections to other hosts; whoever sets it closes it
 }
 
@@ -84,4 +86,13 @@ func (c *Command) SetGCPercent(percent int) {
 	if c.Getenv("GOGC") == "" {
 		debug.SetGCPercent(percent)
 	}
+}
+
+// Target returns how the user has selected the network.
+func (c *Command) Target() text.Target {
+	t := text.Target{StateDir: c.StateDir, StateDirVariable: c.Getenv("GOSSIP_STATE_DIR")}
+	if c.Network != cmp.Or(c.Getenv("GOSSIP_NETWORK"), "default") {
+		t.Network = c.Network
+	}
+	return t
 }

@@ -9,17 +9,33 @@ import (
 	"gossip/internal/base/text"
 )
 
-// WarnOnce prints a warning unless it was printed before. Any goroutine may call it.
-func (c *Command) WarnOnce(warning string) {
-	if _, wasPrinted := c.warnings.LoadOrStore(warning, true); !wasPrinted {
-		fmt.Fprintln(c.Err, text.WrapMessage(note.Warningf("%s", warning).Line(), c.ErrWidth))
+// WarnOnce calls NoteOnce with a warning.
+func (c *Command) WarnOnce(warning string) { c.NoteOnce(note.Warningf("%s", warning)) }
+
+// NoteOnce prints a note unless its text was printed before. Any goroutine may call it.
+func (c *Command) NoteOnce(n note.Note) {
+	if _, wasPrinted := c.warnings.LoadOrStore(n.Text, true); !wasPrinted {
+		fmt.Fprintln(c.Err, c.noteText(n))
 	}
+}
+
+// noteText returns a note as it is printed. Its command has a line of its own, which is not wrapped.
+func (c *Command) noteText(n note.Note) string {
+	printed := text.WrapMessage(n.Line(), c.ErrWidth)
+	if n.Command == nil {
+		return printed
+	}
+
+	for _, line := range c.Target().Lines(*n.Command) {
+		printed += "\nhint: " + line
+	}
+	return printed
 }
 
 // Inform prints progress or a status as a line on stderr. It flushes the result first, to keep the order.
 func (c *Command) Inform(format string, args ...any) {
 	c.Out.Flush() //nolint:errcheck // the last flush returns the error again
-	fmt.Fprintln(c.Err, c.NameNetwork(fmt.Sprintf(format, args...)))
+	fmt.Fprintln(c.Err, fmt.Sprintf(format, args...))
 }
 
 // InformUnlessJSON calls Inform, except with -o json. Use it for facts that the JSON result has in a field.
@@ -37,7 +53,7 @@ func (c *Command) PrintNote(n note.Note) {
 	if c.Quiet && isOptional {
 		return
 	}
-	c.Inform("%s", text.WrapMessage(c.NameNetwork(n.Line()), c.ErrWidth))
+	c.Inform("%s", c.noteText(n))
 }
 
 // PrintNotes prints each note of a list.
@@ -61,11 +77,16 @@ func (c *Command) NoteUnused(format string, args ...any) {
 // NoteEach prints each text as a general note.
 func (c *Command) NoteEach(texts ...string) { c.PrintNotes(note.Of(note.General, texts...)) }
 
-// NoteUnlessJSON prints a note, except with -o json. Use it for facts that the JSON result has in a field.
-func (c *Command) NoteUnlessJSON(format string, args ...any) {
+// PrintNoteUnlessJSON calls PrintNote, except with -o json. Use it for facts that the JSON result has in a field.
+func (c *Command) PrintNoteUnlessJSON(n note.Note) {
 	if !c.WantsJSON() {
-		c.Note(format, args...)
+		c.PrintNote(n)
 	}
+}
+
+// NoteUnlessJSON calls PrintNoteUnlessJSON with a general note.
+func (c *Command) NoteUnlessJSON(format string, args ...any) {
+	c.PrintNoteUnlessJSON(note.Newf(format, args...))
 }
 
 // NoteRandomSeed prints a seed that was chosen at random, so that the user can repeat the command.

@@ -93,7 +93,7 @@ func joinArguments(r refusal) []candidate {
 	first := r.Items[arguments[0]].Value
 	second := r.Items[arguments[1]].Value
 	switch command := r.Cmd.Name(); {
-	case command == "trace":
+	case command == "trace" && !looksLikeNode(first):
 		return join(0, " ", quote)
 	case command == "send-message" && r.mentions(first) && !strings.ContainsAny(first, "0123456789"):
 		return join(0, " ", "the first argument is a node") // the table then adds one

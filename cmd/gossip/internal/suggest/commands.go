@@ -7,23 +7,43 @@ import (
 	"github.com/spf13/cobra"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/text"
 )
 
 // This file has the rules for unknown commands.
 
 // Commands returns the names of the commands and help topics that an unknown word may stand for.
-func Commands(root *cobra.Command, word string) (names []string) {
+func Commands(root *cobra.Command, word string) []string {
+	names := commandsInTable(word)
+	if names == nil {
+		names = similarCommands(root, word)
+	}
+	if names == nil {
+		names = commandsWithVerb(root, word)
+	}
+	return names
+}
+
+// commandsInTable returns the commands that the table has for a word.
+func commandsInTable(word string) (names []string) {
 	for _, row := range commandRows() {
 		meant := parsePattern(row.meant).command
 		if (variables{}).match(parsePattern(row.typed).command, word) && !slices.Contains(names, meant) {
 			names = append(names, meant)
 		}
 	}
+	return names
+}
 
-	if len(names) > 0 {
-		return names
+// commandsWithVerb returns the commands whose name begins with the same verb as a word.
+func commandsWithVerb(root *cobra.Command, word string) (names []string) {
+	verb, _, _ := strings.Cut(word, "-")
+	for _, cmd := range root.Commands() {
+		if strings.HasPrefix(cmd.Name(), verb+"-") && !cmd.Hidden {
+			names = append(names, cmd.Name())
+		}
 	}
-	return similarCommands(root, word)
+	return names
 }
 
 // similarCommands returns the commands that have a word as their noun, or else those whose name or alias is spelled
@@ -45,8 +65,11 @@ func similarCommands(root *cobra.Command, word string) (names []string) {
 		}
 	}
 
+	sameVerb := commandsWithVerb(root, word) // a verb that exists is no typo: restart-network is not start-network
 	for _, spelling := range similar(word, spellings) {
-		names = append(names, nameOf[spelling])
+		if sameVerb == nil || slices.Contains(sameVerb, nameOf[spelling]) {
+			names = append(names, nameOf[spelling])
+		}
 	}
 	return slices.Compact(names)
 }
@@ -86,7 +109,7 @@ func joinCommand(r refusal) []candidate {
 	}
 
 	var candidates []candidate
-	if isObject(second) {
+	if isObject(second) || commandsInTable(first+"-"+second) != nil {
 		candidates = lines(rest.WithCommand(first + "-" + second))
 	}
 	if noun, ok := cutVerb(first + "-" + second); ok && noun == second {
@@ -106,9 +129,10 @@ func dropObject(r refusal) []candidate {
 		return nil
 	}
 
-	// The commands for the shared state act on keys, and not on nodes.
+	// The commands for the shared state act on keys, and a command without an argument on the whole network.
 	line := rest.WithCommand(command[:i])
-	if line.Cmd.GroupID == "state" {
+	lacksNode := command[i+1:] == "node" && len(rest.Arguments()) == 0
+	if line.Cmd.GroupID == "state" || lacksNode {
 		return nil
 	}
 	return lines(line)
@@ -148,7 +172,10 @@ func nameAsCommand(r refusal) []candidate {
 func respellCommand(r refusal) (candidates []candidate) {
 	word, rest := r.command()
 	for _, name := range similarCommands(r.Cmd, word) {
-		candidates = append(candidates, candidate{Line: rest.WithCommand(name)})
+		isRisky := name == "stop-network" && !text.IsTypo(word, name) // top and step resemble its alias
+		if !isRisky {
+			candidates = append(candidates, candidate{Line: rest.WithCommand(name)})
+		}
 	}
 	return candidates
 }

@@ -17,7 +17,7 @@ func faultAsCommand(r refusal) []candidate {
 	command, rest := r.command()
 	rest, words := cutArguments(rest, 0)
 	typed := command + " " + strings.Join(words, " ")
-	if corrected, ok := fault.Suggest(typed); ok {
+	if corrected, ok := correctLiveFault(typed); ok {
 		return lines(rest.WithCommand("fault", corrected))
 	}
 	return nil
@@ -26,9 +26,10 @@ func faultAsCommand(r refusal) []candidate {
 // faultAsFlag corrects a fault that was typed as a flag, as in --churn 5%.
 func faultAsFlag(r refusal) []candidate {
 	i := r.unknownFlag()
-	corrected, ok := fault.Suggest(r.Items[i].Name + " " + r.Items[i].Value)
+	typed := r.Items[i].Name + " " + r.Items[i].Value
+	corrected, ok := fault.Suggest(typed)
 	switch {
-	case ok && r.Cmd.Name() == "fault":
+	case ok && r.Cmd.Name() == "fault" && fault.NamesNodes(typed):
 		return lines(r.Replace(i, cmdline.Argument(corrected)))
 	case ok && r.accepts("fault"):
 		return lines(r.Replace(i, cmdline.Flag("--fault", corrected)))
@@ -41,7 +42,7 @@ func respellFault(r refusal) (candidates []candidate) {
 	if r.Cmd.Name() == "fault" {
 		rest, words := cutArguments(r.Line, 0)
 		phrase := strings.Join(words, " ")
-		if corrected, ok := correctFault(phrase); ok {
+		if corrected, ok := correctLiveFault(phrase); ok {
 			return lines(rest.Insert(0, cmdline.Argument(corrected)))
 		}
 
@@ -113,6 +114,12 @@ func asPercentage(fraction string) string {
 // correctFault is fault.Suggest, for a text that may also have times such as "3 seconds".
 func correctFault(typed string) (corrected string, ok bool) {
 	return fault.Suggest(shortenTimeUnits(typed))
+}
+
+// correctLiveFault is correctFault for a running network, in which only the user chooses the nodes.
+func correctLiveFault(typed string) (corrected string, ok bool) {
+	corrected, ok = correctFault(typed)
+	return corrected, ok && fault.NamesNodes(typed)
 }
 
 // cutArguments removes the arguments of a line, except the first keep, and returns the removed ones.

@@ -71,33 +71,6 @@ func respellFlag(r refusal) (candidates []candidate) {
 	return candidates
 }
 
-// commandAsFlag corrects a flag of start-network that is a command of its own, as in --ui or --fault 'crash 3'.
-func commandAsFlag(r refusal) []candidate {
-	i := max(r.Index("fault"), r.Index("ui"))
-	if r.Cmd.Name() != "start-network" || i < 0 {
-		return nil
-	}
-
-	start := r.Line
-	words := []string{r.Items[i].Name}
-	switch corrected, isFault := correctFault(r.Items[i].Value); {
-	case words[0] == "fault" && isFault:
-		words = append(words, corrected)
-	case words[0] == "ui":
-		start = r.AsSwitch(i)
-	default:
-		return nil
-	}
-
-	second := cmdline.Parse(r.Cmd.Root(), words)
-	for _, item := range r.Items {
-		if item.Name == "network" || item.Name == "state-dir" {
-			second = second.Append(item)
-		}
-	}
-	return []candidate{{Line: start.Remove(i), suffix: " && " + second.String()}}
-}
-
 // jitterAsFlag turns --latency 50ms --jitter 10ms into a range of latencies.
 func jitterAsFlag(r refusal) []candidate {
 	i := r.unknownFlag()
@@ -111,28 +84,4 @@ func jitterAsFlag(r refusal) []candidate {
 		return nil
 	}
 	return lines(r.Remove(i).WithFlag("latency", fmt.Sprintf("%v..%v", mean-jitter, mean+jitter)))
-}
-
-// omitUnknownFlag leaves out a long flag that means nothing here, so that it does not hide the other corrections.
-func omitUnknownFlag(r refusal) []candidate {
-	i := r.unknownFlag()
-	item := r.Items[i]
-
-	// A command that ends nodes might do more without the flag than the user wants.
-	isRisky := slices.Contains([]string{"stop-network", "remove-node", "restart-node", "fault"}, r.Cmd.Name())
-	if isRisky || !strings.HasPrefix(item.Flag, "--") {
-		return nil
-	}
-
-	// The next word is the value of the flag, unless it may be an argument that the command still lacks.
-	line := r.Remove(i)
-	var arguments []string
-	for _, j := range line.Arguments() {
-		arguments = append(arguments, line.Items[j].Value)
-	}
-	isMissingNode := r.Cmd.ValidateArgs(arguments) != nil && looksLikeNode(item.Value) && !r.takesTopology
-	if isMissingNode || KindOf(item.Value) == Topology {
-		line = r.AsSwitch(i).Remove(i)
-	}
-	return []candidate{{Line: line, omitted: []string{item.Flag}}}
 }

@@ -50,9 +50,6 @@ func KindOf(list string) string {
 func placeName(r refusal, line cmdline.Line, name string) []candidate {
 	kind := KindOf(name)
 	reason := strings.Split(name, ",")[0] + " is a " + kind
-	if strings.Contains(r.err.Error(), reason) {
-		reason = ""
-	}
 
 	switch {
 	case kind == Topology && r.takesTopology:
@@ -82,7 +79,9 @@ func valueOfOtherFlag(r refusal) (candidates []candidate) {
 
 		takesNames := slices.Contains([]string{Protocol, Membership, Preset}, item.Name)
 		if takesNames && KindOf(item.Value) != item.Name {
-			candidates = append(candidates, placeName(r, r.Remove(i), item.Value)...)
+			for _, c := range placeName(r, r.Remove(i), item.Value) {
+				candidates = append(candidates, candidate{Line: c.Line}) // the error has given the reason
+			}
 		}
 	}
 	return candidates
@@ -99,8 +98,11 @@ func respellName(r refusal) (candidates []candidate) {
 		if item.Name == "param" {
 			names = paramNames()
 		}
-		if item.IsArgument() && (r.takesTopology || r.Cmd.Name() == "help") {
+		if item.IsArgument() && r.takesTopology {
 			names = allNames()
+		}
+		if item.IsArgument() && r.Cmd.Name() == "help" {
+			names = append(allNames(), similarCommands(r.Cmd.Root(), item.Value)...)
 		}
 
 		for _, part := range partsOf(item.Value) {
@@ -108,7 +110,8 @@ func respellName(r refusal) (candidates []candidate) {
 				continue
 			}
 			for _, name := range similarValues(part, names) {
-				candidates = append(candidates, candidate{Line: r.WithValue(i, replacePart(item.Value, part, name))})
+				value := replacePart(item.Value, part, topology.UsualName(name))
+				candidates = append(candidates, candidate{Line: r.WithValue(i, value)})
 			}
 		}
 	}

@@ -2,25 +2,24 @@ package suggest
 
 import (
 	"cmp"
+	"os"
 	"slices"
 
 	"gossip/cmd/gossip/internal/cmdline"
+	"gossip/internal/base/problem"
 )
 
 // These limits bound the search, and the length of a hint.
 const (
 	maxChecks      = 200
 	maxCorrections = 10 // in one line
-	maxOmitted     = 2  // flags; if more are left out, little remains of what the user has asked for
 	maxCommands    = 3
 )
 
 // A candidate is a command line in which one mistake may be corrected.
 type candidate struct {
 	cmdline.Line
-	reason  string   // see Suggestion.Reason
-	omitted []string // the flags that the line lacks
-	suffix  string   // a second command that follows the line; may be empty
+	reason string // see suggestion.reason
 }
 
 // A rule returns the candidates for one kind of mistake, the most likely first.
@@ -36,9 +35,9 @@ func rulesFor(r refusal) []rule {
 		return []rule{
 			addDash, applyTable,
 			// The flag is the name of something else.
-			valueAsFlag, faultAsFlag, jitterAsFlag, topologyParamAsFlag, paramAsFlag, commandAsFlag,
-			// The flag belongs to another command, or is misspelled.
-			useSimulator, omitFlag, respellFlag, joinCommand,
+			valueAsFlag, faultAsFlag, jitterAsFlag, topologyParamAsFlag, paramAsFlag,
+			// The flag is misspelled, or belongs to another command.
+			respellFlag, joinCommand, useSimulator,
 		}
 	}
 
@@ -50,9 +49,9 @@ func rulesFor(r refusal) []rule {
 		probabilityAsArgument, gridAsArgument, sizeAsArgument, fitTopology, valueAsArgument,
 		valueOfOtherFlag, modesAsProtocols, splitParams,
 		// A flag is missing, or a name is misspelled.
-		addOwnerOfParam, followHint, respellName,
-		// The command refuses a flag.
-		commandAsFlag, useSimulator, omitFlag,
+		addOwnerOfParam, addMissing, respellName,
+		// Another command takes the line.
+		useSimulator,
 	}
 }
 
@@ -64,39 +63,29 @@ type search struct {
 }
 
 // correct returns the accepted lines of the first rule that leads to any, with at most depth corrections.
-func (s *search) correct(r refusal, depth int) Suggestion {
+func (s *search) correct(r refusal, depth int) suggestion {
 	if depth == 0 {
-		return Suggestion{}
+		return suggestion{}
 	}
 
 	r.takesTopology = s.TakesTopology(r.Cmd)
-	explainsFlag := func(c candidate) bool { return countUnknown(c.Line) < countUnknown(r.Line) }
-	isUnderstood := false
 	for _, rule := range rulesFor(r) {
-		candidates := rule(r)
-		if found := s.try(candidates, r, depth); len(found.Commands) > 0 {
+		if found := s.try(rule(r), r, depth); len(found.commands) > 0 {
 			return found
 		}
-		isUnderstood = isUnderstood || slices.ContainsFunc(candidates, explainsFlag)
 	}
-
-	// Leave out only a flag that the user has typed, and that no rule has a meaning for.
-	i := r.unknownFlag()
-	if isUnderstood || i < 0 || !r.Cmd.HasParent() || !s.typed.Has(r.Items[i].Name) {
-		return Suggestion{}
-	}
-	return s.try(omitUnknownFlag(r), r, depth)
+	return suggestion{}
 }
 
 // try returns the candidates that the program accepts. If there are none, it goes on with the candidates that have
 // another error, another command, or fewer unknown flags than before.
-func (s *search) try(candidates []candidate, before refusal, depth int) (found Suggestion) {
+func (s *search) try(candidates []candidate, before refusal, depth int) (found suggestion) {
 	var improved []candidate
 	var errs []error // errs[i] is the error of improved[i]
 	for _, c := range candidates {
 		c.Line = s.Parse(c.Words())
-		isExhausted := len(s.seen) > maxChecks || len(found.Commands) == maxCommands
-		if isExhausted || s.seen[c.String()] {
+		isExhausted := len(s.seen) > maxChecks || len(found.commands) == maxCommands
+		if isExhausted || s.seen[c.String()] || s.overwrites(c.Line) {
 			continue
 		}
 		s.seen[c.String()] = true
@@ -104,9 +93,8 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 		hasAdvanced := c.Cmd != before.Cmd || countUnknown(c.Line) < countUnknown(before.Line)
 		switch err := s.Check(c.Words()); {
 		case err == nil:
-			found.Commands = append(found.Commands, c.String()+c.suffix)
-			found.Reason = cmp.Or(found.Reason, c.reason)
-			found.Omitted = c.omitted
+			found.commands = append(found.commands, problem.ExactCommand("", c.Words()...))
+			found.reason = cmp.Or(found.reason, c.reason)
 		case err.Error() != before.err.Error() || hasAdvanced:
 			improved = append(improved, c)
 			errs = append(errs, err)
@@ -114,18 +102,22 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found S
 	}
 
 	for i, c := range improved {
-		if len(found.Commands) > 0 {
+		if len(found.commands) > 0 {
 			break
 		}
 
 		found = s.correct(refusal{Line: c.Line, err: errs[i]}, depth-1)
-		found.Reason = cmp.Or(found.Reason, c.reason)
-		found.Omitted = slices.Concat(c.omitted, found.Omitted)
-		for j := range found.Commands {
-			found.Commands[j] += c.suffix
-		}
+		found.reason = cmp.Or(found.reason, c.reason)
 	}
 	return found
+}
+
+// overwrites reports whether a line would write to an existing file that the user has not named as an output.
+func (s *search) overwrites(line cmdline.Line) bool {
+	return slices.ContainsFunc(s.Outputs(line), func(path string) bool {
+		_, err := os.Lstat(path)
+		return err == nil && !slices.Contains(s.Outputs(s.typed), path)
+	})
 }
 
 // lines returns candidates that need no reason.

@@ -31,7 +31,7 @@ func commandRows() []row {
 	const crashOrRemove = "a crashed node can be restarted, but a removed node is gone"
 	return []row{
 		{typed: "up|create|init|launch|spawn|new-network", meant: "start-network"},
-		{typed: "down|kill|shutdown|destroy|teardown|quit|clean|delete-network|remove-network .", meant: "stop-network"},
+		{typed: "down|shutdown|destroy|teardown|kill-network|delete-network|remove-network .", meant: "stop-network"},
 		{typed: "publish|post|broadcast|new|say|event|message|msg", meant: "send-message"},
 		{typed: "read|inbox|fetch|receive|history", meant: "get-messages"},
 		{typed: "neighbors|neighbours", meant: "list-peers"},
@@ -75,7 +75,7 @@ func commandRows() []row {
 		{typed: "fault|faults clear|reset|none|off|undo|stop|recover .", meant: "heal all", reason: "heal ends faults"},
 		{typed: "fault|faults --clear|--heal|--reset", meant: "heal all"},
 		{typed: "clear-faults|recover|repair|restore .", meant: "heal all"},
-		{typed: "resume|resume-network|restart-network .", meant: "start-network --resume"},
+		{typed: "resume|resume-network .", meant: "start-network --resume"},
 
 		{typed: "put|write", meant: "set"},
 		{typed: "tag|add-tag|register", meant: "set-tag"},
@@ -156,7 +156,7 @@ func argumentRows() []row {
 		// Traces, plots and files.
 		{typed: "trace --last|--latest", meant: "*"},
 		{typed: "trace $A --plot|--output $FILE", meant: "plot $FILE --message $A"},
-		{typed: "plot --output|--out|--file|--plot $FILE", meant: "* $FILE"},
+		{typed: "plot --output|--out|--plot $FILE", meant: "* $FILE"},
 		{typed: "plot $FILE --output svg|png|pdf|dot|graphml", meant: "* $FILE"},
 		{typed: "plot . --output svg|png|pdf|dot|graphml", meant: "* network.$VALUE", reason: "plot writes a file"},
 		{typed: "diagnose --logs|--dir|--file $A", meant: "* $A"},

@@ -1,7 +1,6 @@
 package syntax
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
 	"gossip/internal/plugin/catalog"
 )
@@ -28,17 +28,17 @@ func Wants(names ...string) cobra.PositionalArgs {
 	needed := len(slices.DeleteFunc(slices.Clone(names), isOptional))
 
 	return func(cmd *cobra.Command, args []string) error {
-		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
+		advice := problem.Advice{Commands: []problem.Command{helppage.Command(cmd)}}
 		switch {
 		case len(args) < needed:
 			// The error assumes that the last arguments are missing. If several are needed, an earlier one may be
 			// missing instead, so show them all.
 			if needed > 1 {
-				hint = "usage: " + cmd.UseLine() + "\n" + hint
+				advice.Hint = "usage: " + cmd.UseLine()
 			}
-			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
+			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithAdvice(advice)
 		case len(args) > len(names):
-			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithHint(hint)
+			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithAdvice(advice)
 		}
 		return nil
 	}
@@ -56,12 +56,12 @@ func FlagError(cmd *cobra.Command, err error) error {
 		flag := invalid.GetFlag()
 		reason := flags.ExplainError(flag, errors.Unwrap(invalid))
 		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), flag.Name, reason).
-			WithHint(helppage.Hint(cmd, flag.Name))
+			WithCommand(helppage.Command(cmd, flag.Name))
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		return unknownFlagError(cmd, unknown)
 	}
-	return problem.Usagef("%v", err).WithHint(cmd.CommandPath() + " --help")
+	return problem.Usagef("%v", err)
 }
 
 // freeTextArgument matches the usage line of a command whose arguments may begin with a dash.
@@ -69,15 +69,17 @@ var freeTextArgument = lazyre.New(`\b(TEXT|MESSAGE|KEY|TOPIC|ARGUMENT)\b`)
 
 // unknownFlagError returns the error for a flag that a command does not have.
 func unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
-	hint := helppage.Hint(cmd, helppage.FlagNames(cmd.LocalFlags())...)
+	help := helppage.Command(cmd, helppage.FlagNames(cmd.LocalFlags())...)
+	err := problem.Usagef("%v", unknown).WithCommand(help)
+
 	hasTwoDashes := unknown.GetSpecifiedShortnames() == ""
 	switch {
 	case hasTwoDashes:
-		hint = cmp.Or(explainUnknownFlag(cmd, unknown.GetSpecifiedName()), hint)
+		err.Hint = explainUnknownFlag(cmd, unknown.GetSpecifiedName())
 	case freeTextArgument().MatchString(cmd.Use):
-		hint += "\n" + `put -- before an argument that begins with "-"`
+		err.Hint = `put -- before an argument that begins with "-"`
 	}
-	return problem.Usagef("%v", unknown).WithHint(hint)
+	return err
 }
 
 // explainUnknownFlag says what an unknown long flag may stand for, or returns "". It is the hint for a command line
@@ -91,22 +93,37 @@ func explainUnknownFlag(cmd *cobra.Command, name string) string {
 		}
 	}
 
-	if protocols := catalog.ProtocolsWith(name); protocols != nil && cmd.Flag("param") != nil {
+	protocols := catalog.ProtocolsWith(name)
+	similar := suggest.Flags(cmd, name)
+	switch {
+	case protocols != nil && cmd.Flag("param") != nil:
 		return fmt.Sprintf("%s is a --param of %s; see gossip help %s", name, text.And(protocols), protocols[0])
-	}
-	if similar := suggest.Flags(cmd, name); len(similar) > 0 {
+	case len(similar) > 0:
 		return "did you mean --" + strings.Join(similar, " or --") + "?"
+	case protocols != nil && UsesNetwork(cmd):
+		return fmt.Sprintf("%s is set for a whole network, as in start-network --protocol %s --param %[1]s=VALUE",
+			name, protocols[0])
 	}
 	return ""
 }
 
 // UnknownCommand returns the error for an unknown command, with the commands and help topics that it may stand for.
 func UnknownCommand(root *cobra.Command, word string) error {
-	hint := "gossip --help lists the commands"
-	if near := suggest.Commands(root, word); len(near) > 0 {
-		hint = "did you mean " + text.Or(near) + "?"
+	err := problem.Usagef("unknown command %q", word)
+	near := suggest.Commands(root, word)
+	isFault := slices.ContainsFunc(fault.Kinds(), func(k fault.Kind) bool { return k.Name == word })
+	switch {
+	case isFault:
+		return err.WithHint(word + " is a kind of fault; see gossip help faults")
+	case len(near) == 0:
+		return err.WithCommand(problem.ExactCommand("to list the commands", "--help"))
 	}
-	return problem.Usagef("unknown command %q", word).WithHint(hint)
+
+	err.Hint = "did you mean " + text.Or(near) + "?"
+	if meant, _, _ := root.Find(near[:1]); len(near) == 1 && meant.HasParent() && meant.Runnable() {
+		return err.WithCommand(problem.ExactCommand("to see what it takes", meant.Name(), "--help"))
+	}
+	return err
 }
 
 // WantsNodes checks the arguments NODE... of a command.

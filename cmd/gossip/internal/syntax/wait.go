@@ -15,7 +15,7 @@ func CheckWait(given *pflag.FlagSet, waits bool, timeout time.Duration) error {
 	for _, name := range []string{"coverage", "timeout"} {
 		if !waits && given.Changed(name) {
 			return problem.Usagef("--%s requires --wait", name).
-				WithHint(fmt.Sprintf("add --wait, or omit --%s", name))
+				WithHint(fmt.Sprintf("add --wait, or omit --%s", name)).Lacking("--wait")
 		}
 	}
 

@@ -30,7 +30,7 @@ func otherNames() gossip.NameTable {
 			"max_local_pause_in_ms":           maxPause,
 
 			"seed_nodes":         "phi_seeds is the number of seed nodes; they are the contacts with the lowest IDs",
-			"replication_factor": "the ring stores no values; gossip locate --replicas sets the length of its lists",
+			"replication_factor": "the ring stores no values; locate --replicas sets the length of its lists",
 		},
 	}
 }

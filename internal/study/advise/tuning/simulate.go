@@ -41,11 +41,7 @@ func (c checker) runWords(runs int) []string {
 // command returns the simulation with the checker's settings and with further arguments, which must set the runs.
 func (c checker) command(runs int, more ...[]string) Simulation {
 	args := slices.Concat([]string{"simulate"}, c.net.words(c.Settings, int(c.nodes)), slices.Concat(more...))
-	s := Simulation{Runs: runs, Command: "gossip", Args: args}
-	for _, word := range args {
-		s.Command += " " + text.ShellWord(word)
-	}
-	return s
+	return Simulation{Runs: runs, Command: "gossip " + text.ShellLine(args...), Args: args}
 }
 
 // errPoolDeath ends a simulation early; see checker.fatalRuns.

@@ -61,13 +61,7 @@ func RandomIncident(seed uint64, maxNodes int) Incident {
 }
 
 // Command returns the shell command that simulates the incident.
-func (i Incident) Command() string {
-	command := "gossip simulate"
-	for _, word := range i.Words {
-		command += " " + text.ShellWord(word)
-	}
-	return command
-}
+func (i Incident) Command() string { return "gossip simulate " + text.ShellLine(i.Words...) }
 
 // A draft is an incident whose settings are being drawn.
 type draft struct {

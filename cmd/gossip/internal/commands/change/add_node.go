@@ -16,6 +16,7 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -121,6 +122,7 @@ func noteMissingData(c *running.Command, rec record.Network, id int) {
 	}
 
 	if !rec.HasInput(id) && slices.ContainsFunc(rec.IDs(), rec.HasInput) {
-		c.Note("the input of the new node is its ID; gossip set-input NUMBER --node %d changes it", id)
+		c.PrintNote(note.Newf("the input of the new node is its ID").
+			Offer("to change it", "set-input", "NUMBER", "--node", id))
 	}
 }

@@ -66,7 +66,7 @@ func parseEdge(c *running.Command, args []string) (a, b int, err error) {
 
 	if a == b {
 		return 0, 0, problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
-			WithHint(text.NodesHint)
+			WithCommand(text.ListNodes())
 	}
 	return a, b, nil
 }

@@ -12,6 +12,7 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -102,8 +103,8 @@ func announceRestart(c *running.Command, r cluster.RestartReport, rec record.Net
 		c.NoteUnlessJSON("%s dead or not responding; a link comes up when its peer is back",
 			text.NodesAre(r.Unreachable))
 	case len(r.Peers) == 0 && len(rec.Nodes) > 1:
-		c.NoteUnlessJSON("no responding node has %s%d as a peer; "+
-			"link it with gossip connect %[2]d NODE", text.NodePrefix, r.Node)
+		c.PrintNoteUnlessJSON(note.Newf("no responding node has %s%d as a peer", text.NodePrefix, r.Node).
+			Offer("to link it", "connect", r.Node, "NODE"))
 	}
 	netprint.NoteDamage(c, r.Node, r.Damage)
 	if r.MessagesLost {

@@ -65,7 +65,7 @@ func runRestructure(ctx context.Context, c *running.Command, given *netspec.Topo
 	c.PrintNotes(note.Of(note.Graph, network.Record().File.Note))
 	if report.AreDeadLeftOut {
 		c.Warn("%s dead and left without peers, because this topology fits only the live nodes; "+
-			"gossip connect adds a link", text.NodesAre(report.Dead))
+			"the command connect adds a link", text.NodesAre(report.Dead))
 	} else {
 		netprint.NoteDead(c, report.Dead)
 	}

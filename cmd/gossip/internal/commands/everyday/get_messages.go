@@ -2,7 +2,6 @@ package everyday
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -99,7 +98,7 @@ func (o *getMessagesOptions) parse(c *running.Command, args []string) (err error
 	switch {
 	case o.which != wire.All && o.which != wire.Unread && o.which != wire.Read:
 		return problem.Usagef("invalid filter %q: it must be unread, read or all", o.which).
-			WithHint(fmt.Sprintf("gossip get-messages %d all shows every message of the node", o.node))
+			Offer("to show every message of the node", "get-messages", o.node, "all")
 	case o.pathRepeats < 0 || o.pathRepeats > 3:
 		return problem.Usagef("-p cannot be given %d times", o.pathRepeats).
 			WithHint("-p shows the shortest paths, -pp the longest, -ppp both")

@@ -15,6 +15,7 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
@@ -156,8 +157,9 @@ func noteRemovedData(c *running.Command, report cluster.Removals, network *clust
 	}
 
 	if report.Kept != 0 {
-		c.NoteUnlessJSON("node %d was the last live node, so it stays in the stopped network, with its data; "+
-			"gossip start-network --resume -N %s brings it back", report.Kept, before.Network)
+		kept := note.Newf("node %d was the last live node, so it stays in the stopped network, with its data",
+			report.Kept)
+		c.PrintNoteUnlessJSON(kept.Offer("to bring it back", "start-network", "--resume"))
 	}
 }
 

@@ -58,7 +58,8 @@ func TestFailureOfAStream(t *testing.T) {
 			}
 			assert.EqualError(t, err, tt.want)
 			if tt.broken != nil {
-				assert.Equal(t, exit.Report{Error: tt.want, Hint: "wait", Code: exit.GoalMissed}, exit.ReportOf(err))
+				want := exit.Report{Error: tt.want, Advice: problem.Advice{Hint: "wait"}, Code: exit.GoalMissed}
+				assert.Equal(t, want, exit.ReportOf(err))
 			}
 		})
 	}

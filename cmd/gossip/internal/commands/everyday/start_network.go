@@ -171,7 +171,7 @@ func runResume(ctx context.Context, c *running.Command, opts *startNetworkOption
 	}
 	hasSameAddr := func(a, b record.Node) bool { return a.Addr == b.Addr }
 	if opts.PortsOrigin == 0 && !slices.EqualFunc(before.Nodes, network.Record().Nodes, hasSameAddr) {
-		c.NoteUnused("the saved ports are not all free, so the nodes have new ones; gossip list-nodes shows them")
+		c.NoteUnused("the saved ports are not all free, so the nodes have new ones; list-nodes shows them")
 	}
 	noteResumedFaults(c, before.Faults)
 	for _, d := range damaged {
@@ -197,7 +197,7 @@ func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOpti
 
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
-		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
+		plotErr = problem.WithHint(plotErr, "the command plot draws the running network")
 	} else if opts.plotFile.Path != "" {
 		c.NoteWritten("the graph", opts.plotFile.Path)
 	}

@@ -56,8 +56,8 @@ func announceStart(ctx context.Context, c *running.Command, network *cluster.Net
 		return fmt.Errorf("the network was stopped, because its nodes could not be listed: %w", err)
 	}
 
-	err = fmt.Errorf("the network is running, but its nodes could not be listed: %w", err)
-	return problem.WithHint(err, "gossip stop-network -N "+c.Network)
+	return problem.Wrap(err, "the network is running, but its nodes could not be listed").
+		WithCommand(cluster.StopCommand("to stop it", c.Network))
 }
 
 // printStarted prints the warnings about a new network, completes the result from the network's record, and prints it.
@@ -67,8 +67,7 @@ func printStarted(c *running.Command, rec record.Network, r startNetworkResult) 
 		nodecmd.WarnIfOpenBeyondLoopback(c.Err, rec.Host)
 	}
 	if rec.HasMembership() && !c.Quiet {
-		c.InformUnlessJSON("membership %s chooses the peers; gossip list-nodes shows the current ones",
-			rec.Membership)
+		c.InformUnlessJSON("membership %s chooses the peers; list-nodes shows the current ones", rec.Membership)
 	}
 
 	r.Network = rec.Network
@@ -90,7 +89,10 @@ func printStarted(c *running.Command, rec record.Network, r startNetworkResult) 
 	err := netprint.Nodes(c, r, rec, "Started", "Starting %s with", nodes)
 	// The advice is for a terminal only: a script gets exactly the lines that the original Python program prints.
 	if c.OutTerminal && !c.Quiet && !c.WantsJSON() {
-		c.Printf("\n%s\nTry: %s\n", portsText(rec), firstCommand(c, rec))
+		c.Printf("\n%s\n", portsText(rec))
+		for _, line := range c.Target().Lines(firstCommand(rec)) {
+			c.Printf("%s\n", line)
+		}
 	}
 	return errors.Join(err, c.Out.Flush())
 }
@@ -98,7 +100,7 @@ func printStarted(c *running.Command, rec record.Network, r startNetworkResult) 
 // portsText says where the nodes listen.
 func portsText(rec record.Network) string {
 	if len(rec.Hosts) > 0 {
-		return "The nodes listen on " + text.Count(len(rec.Hosts), "host") + "; gossip list-nodes has their ports."
+		return "The nodes listen on " + text.Count(len(rec.Hosts), "host") + "; list-nodes has their ports."
 	}
 
 	var ports []int
@@ -120,20 +122,14 @@ func portsText(rec record.Network) string {
 }
 
 // firstCommand returns a command to suggest to the user who has just started a network.
-func firstCommand(c *running.Command, rec record.Network) string {
-	command := "gossip list-nodes"
-	spreadsMessages := rec.SpreadsMessages() == nil
-	if spreadsMessages {
-		command = fmt.Sprintf("gossip send-message %d hello", rec.Nodes[0].ID)
-		if rec.ProtocolInfo().Reliable {
-			command += " --wait"
-		}
+func firstCommand(rec record.Network) problem.Command {
+	switch {
+	case rec.SpreadsMessages() != nil:
+		return problem.NewCommand("Try", "list-nodes")
+	case rec.ProtocolInfo().Reliable:
+		return problem.NewCommand("Try", "send-message", rec.Nodes[0].ID, "hello", "--wait")
 	}
-
-	if c.StateDir != "" {
-		command += " --state-dir " + text.Printable(text.ShellWord(c.StateDir))
-	}
-	return c.NameNetwork(command)
+	return problem.NewCommand("Try", "send-message", rec.Nodes[0].ID, "hello")
 }
 
 // stayInForeground waits until the user ends the command, and then stops the network. It also returns when

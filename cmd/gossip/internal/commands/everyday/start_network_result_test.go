@@ -17,8 +17,8 @@ import (
 func TestATerminalGetsThePortsAndACommandThatWorks(t *testing.T) {
 	t.Parallel()
 	for protocol, want := range map[string]string{
-		"flood":   "gossip send-message -N lab 1 hello --wait",
-		"rumor":   "gossip send-message -N lab 1 hello",
+		"flood":   "gossip send-message 1 hello --wait -N lab",
+		"rumor":   "gossip send-message 1 hello -N lab",
 		"pushsum": "gossip list-nodes -N lab",
 	} {
 		t.Run(protocol, func(t *testing.T) {

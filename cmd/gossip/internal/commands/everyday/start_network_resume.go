@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
@@ -169,7 +170,8 @@ func noteResumedFaults(c *running.Command, saved []record.Fault) {
 		case !f.OutlastsStop():
 			c.NoteUnlessJSON("the fault %s has ended with the stop of the network", f.Quoted())
 		case f.IsInjected():
-			c.NoteUnlessJSON("the injected %s is still active; gossip heal %s clears it", f.Quoted(), f.Name)
+			active := note.Newf("the injected %s is still active", f.Quoted())
+			c.PrintNoteUnlessJSON(active.Offer("to clear it", "heal", f.Name))
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,6 +14,7 @@ import (
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/netspec"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
@@ -104,8 +104,8 @@ func runFault(ctx context.Context, c *running.Command, opts faultOptions, plan f
 			return err
 		}
 		if opts.length != 0 {
-			c.Warn("--for clears only the fault; the link settings stay until you run gossip heal %s",
-				strings.Join(names, " "))
+			warning := note.Warningf("--for clears only the fault, and the link settings stay")
+			c.PrintNote(warning.Offer("to clear them", "heal", names))
 		}
 	}
 	return injectPlan(ctx, c, network, plan, seed)

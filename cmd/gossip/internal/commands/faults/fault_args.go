@@ -13,7 +13,6 @@ import (
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
-	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
@@ -59,7 +58,7 @@ func (o *faultOptions) parse(c *running.Command, args []string) (fault.Plan, err
 	}
 	if f.IsJoin() {
 		return nil, problem.Usagef("fault %q: the nodes of a running network have joined already", phrase).
-			WithHint("gossip add-node starts a new node; gossip simulate supports the fault join")
+			WithHint("only gossip simulate supports the fault join").Offer("to start a new node", "add-node")
 	}
 
 	warnOfShellRemainder(c, args)
@@ -124,7 +123,7 @@ func (o *faultOptions) checkWithoutFault() error {
 	hasLinkSetting := o.links.Names() != nil
 	switch {
 	case !hasLinkSetting && o.hasLength():
-		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
+		return problem.Usagef("--for needs a fault").WithHint("name it first, as in 'pause 3' --for 10s")
 	case !hasLinkSetting:
 		return problem.Usagef("specify a fault, --latency or --loss").
 			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
@@ -173,29 +172,21 @@ func (o *faultOptions) explain(err error, args []string) error {
 			WithHint("put the fault in quotes, and delete the empty file that the shell has created")
 	}
 
-	var commands []string
+	var commands []problem.Command
 	for _, arg := range args {
 		if _, err := fault.Parse(arg, fault.Clock{}); err == nil {
 			commands = append(commands, o.commandWith(arg))
 		}
 	}
 	if len(args) > 1 && len(commands) == len(args) {
-		return problem.Usagef("each fault needs a command of its own").WithHint(strings.Join(commands, "\n"))
+		return problem.Usagef("each fault needs a command of its own").WithCommand(commands...)
 	}
 	return err
 }
 
-// commandWith returns the command line with the given arguments in place of the fault. The flag -N is added to all
-// hints later.
-func (o *faultOptions) commandWith(args ...string) string {
-	command := "gossip fault"
-	for _, arg := range args {
-		command += " " + text.ShellWord(arg)
-	}
-	o.links.FlagSet.Visit(func(f *pflag.Flag) {
-		if f.Name != "network" {
-			command += " --" + f.Name + "=" + text.ShellWord(f.Value.String())
-		}
-	})
-	return command
+// commandWith returns the user's command line with another fault.
+func (o *faultOptions) commandWith(phrase string) problem.Command {
+	words := []string{"fault", phrase}
+	o.links.FlagSet.Visit(func(f *pflag.Flag) { words = append(words, "--"+f.Name+"="+f.Value.String()) })
+	return problem.ExactCommand("", words...)
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -12,6 +11,7 @@ import (
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -75,8 +75,8 @@ func noteDeadWithoutFault(c *running.Command, network *cluster.Network) {
 	}
 
 	if len(dead) > 0 {
-		c.Note("%s dead, but not because of a fault; run gossip restart-node %s",
-			text.NodesAre(dead), strings.Join(args, " "))
+		c.PrintNote(note.Newf("%s dead, but not because of a fault", text.NodesAre(dead)).
+			Offer("", "restart-node", args))
 	}
 }
 
@@ -85,8 +85,8 @@ func reportRemaining(c *running.Command, active, healed []record.Fault) {
 	injected := slices.DeleteFunc(slices.Clone(active), func(f record.Fault) bool { return !f.IsInjected() })
 	switch {
 	case len(injected) > 0:
-		c.NoteUnlessJSON("still active: %s", quotedFaults(injected))
-		c.InformUnlessJSON("hint: to clear link settings too:\nhint: gossip heal %s", cluster.AllFaults)
+		c.PrintNoteUnlessJSON(note.Newf("still active: %s", quotedFaults(injected)).
+			Offer("to clear link settings too", "heal", cluster.AllFaults))
 	case healed == nil && len(active) > 0:
 		c.InformUnlessJSON("nothing to heal: the network was started with %s", quotedFaults(active))
 	case healed == nil:

@@ -12,6 +12,7 @@ import (
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 )
@@ -61,12 +62,14 @@ them.
 					c.InformUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
 				}
 				if n.HoldsHosts {
-					c.InformUnlessJSON("network %q may still have a Nomad job, a key or processes on other "+
-						"hosts\nhint: gossip stop-network -N %[1]s releases them", n.Network)
+					held := note.Newf("network %q may still have a Nomad job, a key or processes on other hosts",
+						n.Network)
+					held.Command = new(cluster.StopCommand("to release them", n.Network))
+					c.PrintNoteUnlessJSON(held)
 				}
 			}
 			if len(networks) == 0 {
-				c.InformUnlessJSON("there are no networks\nhint: gossip start-network")
+				c.PrintNoteUnlessJSON(note.Newf("there are no networks").Offer("to start one", "start-network"))
 			}
 			return c.Print(listNetworksResult{networks})
 		},

@@ -324,7 +324,7 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 	write(total.Unidentified, "request",
 		"from callers that disconnected before they were identified, or are unknown to the kernel",
 		nodesRefusingUnidentified)
-	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
+	p.Printf("hint: start-network --open accepts any caller; the command logs has the details\n")
 }
 
 // downMark follows a peer whose link is down.

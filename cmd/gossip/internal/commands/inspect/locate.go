@@ -165,7 +165,7 @@ func openRing(c *running.Command, nodes []int) (*cluster.Network, error) {
 
 	if rec := network.Record(); !rec.HasTokens() {
 		return nil, problem.Usagef("network %q has no ring: its membership has no tokens", rec.Network).
-			WithHint("start a network that has them: gossip start-network --membership " +
+			WithHint("start a network that has them, such as one with --membership " +
 				catalog.MembershipsWithTokens()[0])
 	}
 	return network, nil

@@ -47,8 +47,8 @@ The metrics of simulations are a different set; see gossip help simulate-metrics
 func runMetrics(ctx context.Context, c *running.Command, addr string, hasOutputFlag bool) error {
 	network, err := c.Open()
 	if problem.KindOf(err) == problem.NotRunning {
-		hint := problem.HintOf(err) + "\nfor the metrics of simulations, see gossip help simulate-metrics"
-		err = problem.WithHint(err, hint)
+		err = problem.WithAdvice(err, problem.AdviceOf(err)).
+			WithCommand(problem.ExactCommand("for the metrics of simulations", "help", "simulate-metrics"))
 	}
 	if err != nil {
 		return err

@@ -104,8 +104,8 @@ func (o plotOptions) parse(c *running.Command, args []string) (plotfile.Graph, e
 	isExport := file.Export != ""
 	if isExport && o.message != "" {
 		return file, problem.Usagef("--message requires an image format, but %q is graph data", file.Path).
-			WithHint("use .svg, .png or .pdf, or export the tree with gossip trace -o dot " +
-				text.ShellArgument(o.message))
+			WithHint("use .svg, .png or .pdf").
+			WithCommand(problem.NewCommand("to print the tree as data", "trace", "-o", "dot").WithText(o.message))
 	}
 	if isExport && o.header != (plotfile.Headings{}) {
 		return file, problem.Usagef("--title and --subtitle require an image format, but %q is graph data", file.Path).

@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -61,8 +60,7 @@ You can use this for load balancing, because --by uniform returns every matching
 		PreRunE: func(_ *cobra.Command, args []string) (err error) {
 			if len(args) > 1 {
 				if err := count.Set(args[1]); err != nil {
-					return problem.Usagef("invalid COUNT %q: %v", args[1], err).
-						WithHint("gossip sample-peers 4 3")
+					return problem.Usagef("invalid COUNT %q: %v", args[1], err)
 				}
 			}
 
@@ -104,14 +102,11 @@ func runSamplePeers(ctx context.Context, c *running.Command, id int, query wire.
 }
 
 func errNoneTagged(reply wire.SampleReply) error {
-	err := &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("node %d knows no live member that is tagged %s", reply.Node, text.And(reply.Tags)),
-		Hint: fmt.Sprintf("gossip list-members %d shows the members that it knows, and their tags", reply.Node),
-	}
+	err := problem.Newf(problem.Missed, "node %d knows no live member that is tagged %s", reply.Node,
+		text.And(reply.Tags)).Offer("to list the members that it knows, with their tags", "list-members", reply.Node)
 	hasComma := func(condition string) bool { return strings.Contains(condition, ",") }
 	if slices.ContainsFunc(reply.Tags, hasComma) {
-		err.Hint = "a comma is part of the value; repeat --tag to require several tags\n" + err.Hint
+		err.Hint = "a comma is part of the value; repeat --tag to require several tags"
 	}
 
 	if !reply.Incomplete {

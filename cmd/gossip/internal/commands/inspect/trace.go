@@ -3,7 +3,6 @@ package inspect
 import (
 	"context"
 	"errors"
-	"fmt"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
@@ -84,8 +83,7 @@ at the origin.
 func checkTracedMessage(message string) error {
 	switch {
 	case message == "":
-		return problem.Usagef("the message ID or text cannot be empty").
-			WithHint("this traces the newest message:\ngossip trace")
+		return problem.Usagef("the message ID or text cannot be empty").Offer("to trace the newest message", "trace")
 	case !utf8.ValidString(message):
 		return problem.Usagef("the message ID or text is not valid UTF-8")
 	}
@@ -135,7 +133,7 @@ func noMessageError(network *cluster.Network) error {
 
 	for _, id := range rec.IDs() {
 		if network.Alive(id) && !rec.InFault(fault.Pause, id) {
-			return err.WithHint(fmt.Sprintf("send one first:\ngossip send-message %d hello", id))
+			return err.Offer("send one first", "send-message", id, "hello")
 		}
 	}
 	return err

@@ -23,6 +23,7 @@ import (
 	"gossip/internal/files/nodename"
 	"gossip/internal/files/outfile"
 	"gossip/internal/judge"
+	"gossip/internal/judge/program"
 	"gossip/internal/judge/search"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/flags"
@@ -35,7 +36,7 @@ type judgeOptions struct {
 	network       netspec.NetworkArgs
 	typedTopology []string // the arguments TOPOLOGY [PARAM]; empty if a search may choose them
 	firstValue    int      // the value of --first-value; Config.FirstValue is an int64
-	usesBin       bool     // the command takes the program from --bin, and only its arguments after --
+	programFlag   program.Flag
 
 	logs  string // the directory of --logs
 	trace string // the file of --trace
@@ -191,7 +192,7 @@ func (o *judgeOptions) complete(ctx context.Context, c *running.Command, args []
 	o.began = time.Now()
 	if o.crashes && o.searchRuns == 0 {
 		return problem.Usagef("--crashes needs --search").
-			WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
+			WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'").Lacking("--search")
 	}
 
 	// Always choose a seed: the requests need one even if the topology does not. If a scenario file has a seed,
@@ -244,7 +245,7 @@ func (o *judgeOptions) checkOutputs() error {
 	case (o.ui || o.trace != "") && !o.HasValues():
 		return judge.NoValuesError(o.Workload, "--ui and --trace do")
 	case o.webUI.Given() && !o.ui:
-		return problem.Usagef("--no-browser and --listen need --ui").WithHint("add --ui, or omit them")
+		return problem.Usagef("--no-browser and --listen need --ui").WithHint("add --ui, or omit them").Lacking("--ui")
 	case o.trace == "":
 		return nil
 	case o.trace == "-":

@@ -71,7 +71,7 @@ func (o *judgeOptions) printJUnit(c *running.Command, result judgment, runErr er
 	suite.Properties = []junitProperty{{Name: "overloaded", Value: result != nil && result.WasOverloaded()}}
 
 	test := &suite.Test
-	test.Class = judge.CommandLine(o.Program)
+	test.Class = text.ShellLine(o.Program...)
 	test.Name = o.testName()
 	test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds())
 
@@ -135,7 +135,7 @@ func (o *judgeOptions) testName() string {
 	if o.searchRuns > 0 {
 		words = append(words, "search")
 	}
-	return judge.CommandLine(append(words, o.givenSettings...))
+	return text.ShellLine(append(words, o.givenSettings...)...)
 }
 
 // listGivenSettings returns the topology and the flags of a command line that affect what is tested, in a fixed order.

@@ -60,7 +60,7 @@ const (
 
 // newMaelstromTest returns the options of judge test. The flags that it shares with judge have Maelstrom's defaults.
 func newMaelstromTest() *maelstromTest {
-	m := &maelstromTest{judgeOptions: &judgeOptions{Config: judge.DefaultConfig(), usesBin: true}}
+	m := &maelstromTest{judgeOptions: &judgeOptions{Config: judge.DefaultConfig(), programFlag: "--bin"}}
 	m.Workload = "" // Maelstrom's default is not supported, so -w is required; see checkRequired
 	m.Rate = 5
 	m.QueuesClients = true

@@ -27,7 +27,7 @@ func (o *judgeOptions) conclude(ctx context.Context, c *running.Command, result 
 	var verdictErr error
 	switch result.Outcome {
 	case judge.Invalid:
-		verdictErr = &problem.Error{Kind: problem.Missed, Text: "the run is invalid", Hint: o.nextStep(result)}
+		verdictErr = problem.Newf(problem.Missed, "the run is invalid").WithAdvice(o.nextStep(result))
 	case judge.Inconclusive:
 		verdictErr = &problem.Error{
 			Kind: problem.Inconclusive,
@@ -97,22 +97,23 @@ func (o *judgeOptions) showTrace(ctx context.Context, c *running.Command, result
 	return o.webUI.Open(ctx, c, web.Options{Judged: result}, url.Values{"show": {"replay"}})
 }
 
-// nextStep returns the hint for an invalid run.
-func (o *judgeOptions) nextStep(result *judge.Result) string {
+// nextStep returns the advice for an invalid run.
+func (o *judgeOptions) nextStep(result *judge.Result) problem.Advice {
+	repeat := fmt.Sprintf("--seed %d repeats the requests and faults", o.Spec.Seed)
 	next := "add --logs DIR to keep the logs of the nodes and all messages"
 	switch {
 	case result.Problems[0].Kind == verdict.LimitMissed:
 		next = "the replies in this run were right, but it misses a limit"
 	case len(result.Lost) > 0 && o.trace != "":
-		next = replayHint(o.trace)
+		return problem.Advice{Hint: repeat, Commands: []problem.Command{replayCommand(o.trace)}}
 	case o.logs != "":
 		next = "the logs of the nodes and all messages are in " + text.Printable(o.logs)
 	case len(result.Lost) > 0 && !o.ui:
 		next = "add --ui to see how a lost value spread, or --logs DIR for all messages"
 	}
-	return fmt.Sprintf("%s\n--seed %d repeats the requests and faults", next, o.Spec.Seed)
+	return problem.Advice{Hint: next + "\n" + repeat}
 }
 
-func replayHint(trace string) string {
-	return "gossip replay " + text.Printable(text.ShellArgument(trace)) + " shows how the value spread"
+func replayCommand(trace string) problem.Command {
+	return problem.ExactCommand("to see how the value spread", "replay").WithText(trace)
 }

@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	"gossip/cmd/gossip/internal/running"
-	"gossip/internal/base/lazyre"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/judge"
@@ -61,7 +60,7 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *running.Command, cfg j
 		fmt.Fprintln(c.Err, text.Printable(line))
 	}
 
-	command := program.Command{Args: cfg.Program, LogDir: logDir}
+	command := program.Command{Args: cfg.Program, Flag: o.programFlag, LogDir: logDir}
 	if o.echo.stderr {
 		command.Echo = func(name, line string) {
 			withoutTabs := strings.ReplaceAll(line, "\t", "    ")
@@ -70,7 +69,7 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *running.Command, cfg j
 	}
 	group, err := program.Open(command)
 	if err != nil {
-		return nil, o.adaptProgramHint(err)
+		return nil, err
 	}
 	defer func() {
 		if err := group.Close(); err != nil {
@@ -89,22 +88,7 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *running.Command, cfg j
 	cfg.CPUWait = group.CPUWait
 	cfg.Observe = observe
 	result, err := judge.Run(ctx, cfg)
-	err = o.adaptProgramHint(err)
 	return result, explainShadowed(err, cfg.Program[0])
-}
-
-// suggestedProgram matches the program in a hint of package program, such as "write: -- python3 node.py".
-var suggestedProgram = lazyre.New(`: -- (\S+) `)
-
-// adaptProgramHint rewrites a suggested "-- python3 node.py" as "--bin python3 -- node.py", if the command needs that.
-func (o *judgeOptions) adaptProgramHint(err error) error {
-	hint := problem.HintOf(err)
-	if !o.usesBin || !suggestedProgram().MatchString(hint) {
-		return err
-	}
-
-	hint = suggestedProgram().ReplaceAllString(hint, ": --bin $1 -- ")
-	return problem.WithHint(err, hint)
 }
 
 // observer returns a function that logs each message to file, which may be nil, and passes the selected messages to

@@ -106,9 +106,9 @@ func (o *judgeOptions) searchOptions() (search.Options, error) {
 	}
 
 	// Check the program and the log directory at once, so that the search does not fail after minutes.
-	group, err := program.Open(program.Command{Args: o.Program, LogDir: o.logs})
+	group, err := program.Open(program.Command{Args: o.Program, Flag: o.programFlag, LogDir: o.logs})
 	if err != nil {
-		return s, o.adaptProgramHint(err)
+		return s, err
 	}
 	return s, group.Close()
 }
@@ -174,11 +174,13 @@ func searchError(result *search.Result) error {
 	}
 
 	hint := fmt.Sprintf("after a fix, run the command above, and then search again with --seed %d", result.Seed)
+	invalid := &problem.Error{Kind: problem.Missed, Text: "the search found an invalid run", Hint: hint}
+
 	trace := filepath.Join(failure.Record, search.TraceFile)
 	_, err := os.Stat(trace)
 	hasTrace := err == nil && failure.Record != ""
 	if hasTrace && len(failure.Result.Lost) > 0 {
-		hint = replayHint(trace) + "\n" + hint
+		return invalid.WithCommand(replayCommand(trace))
 	}
-	return &problem.Error{Kind: problem.Missed, Text: "the search found an invalid run", Hint: hint}
+	return invalid
 }

@@ -64,7 +64,7 @@ func runSlice(ctx context.Context, c *running.Command, addr, keyFile string) err
 		return err
 	}
 	o := slice.Options{
-		Dir: statedir.NetworkDir{Root: dir.Path, Network: c.Network, Warn: dir.Warn},
+		Dir: statedir.NetworkDir{Root: dir.Path, Network: c.Network, Warn: c.WarnOnce},
 		Log: slog.New(slog.NewTextHandler(c.Err, nil)),
 	}
 

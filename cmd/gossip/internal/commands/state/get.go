@@ -13,6 +13,7 @@ import (
 	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/client"
@@ -80,10 +81,7 @@ func runGet(ctx context.Context, c *running.Command, node int, key string) error
 
 	switch {
 	case key != "":
-		err = printKey(ctx, c, reply, key)
-		if command := nodeCommandForRead(network.Record(), key); command != "" && problem.HintOf(err) == noKeyHint {
-			err = problem.WithHint(err, "get reads a key of the shared state; if you meant a node:\n"+command)
-		}
+		err = printKey(ctx, c, network.Record(), reply, key)
 	case c.WantsJSON():
 		err = printKeysAsJSON(ctx, c, reply)
 	default:
@@ -100,7 +98,7 @@ func runGet(ctx context.Context, c *running.Command, node int, key string) error
 }
 
 // printKey prints the value in a reply to a request for one key. It fails if the reply has no value.
-func printKey(ctx context.Context, c *running.Command, reply *client.Reply, key string) error {
+func printKey(ctx context.Context, c *running.Command, rec record.Network, reply *client.Reply, key string) error {
 	found := false
 	out := c.StreamJSON()
 	err := reply.EachValue(ctx, func(v client.Value) {
@@ -122,7 +120,7 @@ func printKey(ctx context.Context, c *running.Command, reply *client.Reply, key 
 	}
 
 	if !found {
-		return errNoKey(reply, key)
+		return errNoKey(rec, reply, key)
 	}
 	if c.WantsJSON() {
 		c.Printf("\n")
@@ -130,18 +128,17 @@ func printKey(ctx context.Context, c *running.Command, reply *client.Reply, key 
 	return nil
 }
 
-const noKeyHint = "the key was never written, was deleted, or has not reached this node yet; gossip get lists all keys"
-
-func errNoKey(reply *client.Reply, key string) error {
-	err := &problem.Error{
-		Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
-		Hint: noKeyHint,
+func errNoKey(rec record.Network, reply *client.Reply, key string) error {
+	err := problem.Newf(problem.Failed, "node %d has no key %q", reply.Node, key)
+	if reply.Incomplete {
+		return exit.MarkIncomplete(err.WithHint("the key may exist at other nodes, since this one has not fetched " +
+			"the shared state; choose another with --node"))
 	}
-	if !reply.Incomplete {
-		return err
+	if words := nodeCommandForRead(rec, key); words != nil {
+		return err.WithHint("get reads a key of the shared state").Offer(meantNode, words)
 	}
-	return exit.MarkIncomplete(err.WithHint("the key may exist at other nodes, since this one has not fetched " +
-		"the shared state; choose another with --node"))
+	return err.WithHint("the key was never written, was deleted, or has not reached this node yet").
+		Offer("to list all keys", "get")
 }
 
 // printValue prints a value on a line. A script gets its exact bytes; on a terminal, control characters are escaped.

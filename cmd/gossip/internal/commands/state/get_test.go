@@ -10,6 +10,7 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster/record"
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/wire"
 	"gossip/internal/real/client"
@@ -40,7 +41,7 @@ func TestKeysInPiecesAreTheOutputOfTheWhole(t *testing.T) {
 	for _, v := range whole.Values {
 		table.Row(text.Printable(v.Key), v.Kind, text.Printable(text.Excerpt(fmt.Sprint(v.Value), 50)))
 		one := playedValues(t, wire.AppendJSON(nil, wire.ReadReply{Node: 4, Values: []crdt.Value{v}}))
-		printOne := func(c *running.Command) error { return printKey(t.Context(), c, one, v.Key) }
+		printOne := func(c *running.Command) error { return printKey(t.Context(), c, record.Network{}, one, v.Key) }
 		assert.Equal(t, clitest.WholeJSON(t, getResult{Node: 4, Value: v}),
 			clitest.Printed(t, running.OutputJSON, printOne))
 		wantText := fmt.Sprint(v.Value)
@@ -63,7 +64,7 @@ func largeReplies() []clitest.LargeReply {
 		return writeKeys(t.Context(), c.Page(), playedValues(t, line))
 	}
 	printSet := func(t testing.TB, c *running.Command, line []byte) error {
-		return printKey(t.Context(), c, playedValues(t, line), "set")
+		return printKey(t.Context(), c, record.Network{}, playedValues(t, line), "set")
 	}
 	word := func(i int) string { return fmt.Sprintf("%040d", i) }
 

@@ -63,15 +63,14 @@ func runSetInput(ctx context.Context, c *running.Command, node int, input float6
 	if !info.Aggregates() {
 		return &problem.Error{
 			Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
-			Hint: "gossip start-network --protocol pushsum starts a network that computes a mean",
+			Hint: "a network with --protocol pushsum computes one",
 		}
 	}
 	if info.Statistic != gossip.Mean {
-		return &problem.Error{
-			Text: fmt.Sprintf("protocol %s reads the inputs only when the nodes start", info.Name),
-			Hint: fmt.Sprintf("set them with gossip start-network --values; gossip fault 'lie %d with %s' "+
-				"makes the node report this value", id, fault.FormatValue(input)),
-		}
+		lie := fmt.Sprintf("lie %d with %s", id, fault.FormatValue(input))
+		return problem.Newf(problem.Failed, "protocol %s reads the inputs only when the nodes start", info.Name).
+			WithHint("set them with start-network --values").
+			Offer("to make the node report this value", "fault", lie)
 	}
 
 	if err := network.SetInput(ctx, id, input); err != nil {

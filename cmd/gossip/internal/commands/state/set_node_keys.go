@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
@@ -15,6 +17,9 @@ import (
 )
 
 // This file recognizes commands on the shared state that were probably meant for nodes, such as "delete 5".
+
+// meantNode is the purpose of the commands that are offered instead.
+const meantNode = "if you meant a node"
 
 func isWordNode(key string) bool {
 	return slices.Contains([]string{"node", "nodes"}, strings.ToLower(key))
@@ -29,22 +34,22 @@ func nodeLike(rec record.Network, word string) string {
 	return strconv.Itoa(id)
 }
 
-// nodeCommandForRead returns the command that the user may have meant by reading a key, or "".
-func nodeCommandForRead(rec record.Network, key string) string {
+// nodeCommandForRead returns the words of the command that the user may have meant by reading a key, or nil.
+func nodeCommandForRead(rec record.Network, key string) []string {
 	if id := nodeLike(rec, key); id != "" {
-		return "gossip get-messages " + id
+		return []string{"get-messages", id}
 	}
 	if isWordNode(key) || key == "peers" {
-		return "gossip list-nodes"
+		return []string{"list-nodes"}
 	}
 	if key == "messages" {
-		return "gossip get-messages " + strconv.Itoa(rec.IDs()[0])
+		return []string{"get-messages", strconv.Itoa(rec.IDs()[0])}
 	}
-	return ""
+	return nil
 }
 
-// nodeCommandForWrite returns the command that the user may have meant by a write whose key looks like a node, or "".
-func nodeCommandForWrite(rec record.Network, w crdt.Write) string {
+// nodeCommandForWrite returns the command that the user may have meant by a write whose key looks like a node, or nil.
+func nodeCommandForWrite(rec record.Network, w crdt.Write) *problem.Command {
 	id := nodeLike(rec, w.Key)
 	if isWordNode(w.Key) {
 		id = nodeLike(rec, w.Value)
@@ -52,13 +57,13 @@ func nodeCommandForWrite(rec record.Network, w crdt.Write) string {
 
 	switch {
 	case w.Op == crdt.Add || w.Op == crdt.AddElement:
-		return "gossip add-node"
+		return new(problem.NewCommand(meantNode, "add-node"))
 	case w.Op == crdt.Set && !isWordNode(w.Key):
-		return "gossip send-message " + id + " " + text.ShellArgument(w.Value)
+		return new(problem.NewCommand(meantNode, "send-message", id).WithText(w.Value))
 	case w.Op != crdt.Set && id != "":
-		return "gossip remove-node " + id
+		return new(problem.NewCommand(meantNode, "remove-node", id))
 	}
-	return ""
+	return nil
 }
 
 // mayMeanNode reports whether a key is the word node, or else is the ID of a node and has no value at the asked node.
@@ -80,8 +85,7 @@ func mayMeanNode(ctx context.Context, network *cluster.Network, asked int, key s
 
 // noteKeyIsNoNode says that a write has acted on a key, and names the command for nodes.
 func noteKeyIsNoNode(c *running.Command, rec record.Network, w crdt.Write) {
-	c.Note("%q is a key of the shared state here, and not a node", w.Key)
-	if command := nodeCommandForWrite(rec, w); command != "" {
-		c.Inform("hint: if you meant a node:\nhint: %s", text.Printable(command))
-	}
+	n := note.Newf("%q is a key of the shared state here, and not a node", w.Key)
+	n.Command = nodeCommandForWrite(rec, w)
+	c.PrintNote(n)
 }

@@ -102,7 +102,7 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 
 	if strings.Contains(membership, ",") {
 		return false, problem.Usagef("advise takes one membership, not the list %s", membership).
-			WithHint("add --membership " + tuning.Membership())
+			WithHint("add --membership "+tuning.Membership()).Lacking("--membership", tuning.Membership())
 	}
 	info, err := catalog.LookupMembership(membership)
 	if err != nil {
@@ -119,7 +119,8 @@ func isMembershipAdvice(fs *pflag.FlagSet, given *scenario.Scenario) (bool, erro
 		return false, noFormulasError(given, info.Name, chosenBy)
 	case preset.Name != "" && preset.Flag("membership") == "":
 		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
-			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
+			WithHint("omit --preset to choose a protocol").
+			WithCommand(problem.ExactCommand("to simulate it", "simulate", "--preset", preset.Name))
 	}
 
 	return false, refuseDetectionFlags(fs, given.IsGiven("membership"))
@@ -156,7 +157,8 @@ func refuseDetectionFlags(fs *pflag.FlagSet, namesMembership bool) error {
 		reason = "the formulas of the protocols count rounds and packets, and assume one fixed latency"
 	}
 	return problem.Usagef("--%s applies only to advice on failure detection, because %s", flag, reason).
-		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol")
+		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol").
+		Lacking(strings.Fields(neededFlag)...)
 }
 
 // noFormulasError returns the error for a membership that advise does not support. chosenBy is the flag that chose it.
@@ -166,11 +168,11 @@ func noFormulasError(given *scenario.Scenario, membership, chosenBy string) erro
 		nodes = given.Text("num-nodes")
 	}
 
-	hint := fmt.Sprintf("simulate a crash instead, and compare the parameters of gossip help %s, each with --param:\n"+
-		"gossip simulate %s -n %s --fault 'crash 1 node'\n"+
-		"for false alarms, use --fault 'pause 1 node for 15s' instead", membership, chosenBy, nodes)
+	hint := fmt.Sprintf("simulate it instead, and compare the parameters of gossip help %s, each with --param\n"+
+		"for false alarms, use --fault 'pause 1 node for 15s'", membership)
+	words := append(strings.Fields("simulate "+chosenBy), "-n", nodes, "--fault", "crash 1 node")
 	return problem.Usagef("advise has no formulas for membership %s, only for %s", membership, tuning.Membership()).
-		WithHint(hint)
+		WithHint(hint).WithCommand(problem.ExactCommand("for a crash", words...))
 }
 
 // firstChanged returns the first of the space-separated flag names that was given, or "" if none was.

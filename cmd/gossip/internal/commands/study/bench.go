@@ -129,7 +129,7 @@ func runBench(ctx context.Context, c *running.Command, plan load.Plan, given *se
 
 // noteRemainingMessages says what a benchmark with texts of this size leaves behind.
 func noteRemainingMessages(c *running.Command, size int) {
-	state := "marked as read; gossip get-messages NODE unread omits them"
+	state := "marked as read; get-messages NODE unread omits them"
 	if size < filler.MinMarkedSize {
 		state = "and are too short to be marked as read"
 	}
@@ -183,7 +183,7 @@ func parseOrigin(c *running.Command, arg string) (int, error) {
 	return nodeargs.WithNames(c, func(names nodename.Table) (int, error) {
 		id, err := names.Find(arg)
 		if err != nil && names.Len() == 0 { // the nodes have no names, so the error should not suggest one
-			err = problem.Usagef(`it must be "all" or a node ID`).WithHint(text.NodesHint)
+			err = problem.Usagef(`it must be "all" or a node ID`).WithCommand(text.ListNodes())
 		}
 		if err != nil {
 			return 0, problem.Wrap(err, "invalid value %q for --from", arg)

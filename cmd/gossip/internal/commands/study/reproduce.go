@@ -91,7 +91,7 @@ func NewReproduce(c *running.Command) *cobra.Command {
 func checkReproducePlot(figure *plotfile.ChartOptions, tables []reproduce.Table, dataPath string) error {
 	if figure.Plot != "" && len(tables) > 1 {
 		return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
-			WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.Plot))
+			WithHint("name one, such as " + tables[0].Name)
 	}
 	if dataPath != "" && outfile.Same(figure.Plot, dataPath) {
 		return problem.Usagef("--plot would overwrite %s", dataPath).WithHint("choose a different file for --plot")

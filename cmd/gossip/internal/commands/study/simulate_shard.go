@@ -33,7 +33,7 @@ func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
 func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	if !o.Seed.Given {
 		return problem.Usagef("--shard needs a seed: without one, each shard would use a different one").
-			WithHint("add --seed 1, or seed = 1 to the scenario file")
+			WithHint("add --seed 1, or seed = 1 to the scenario file").Lacking("--seed", "1")
 	}
 
 	if o.shard.Number > 1 {

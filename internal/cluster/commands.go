@@ -1,0 +1,20 @@
+package cluster
+
+import "gossip/internal/base/problem"
+
+// This file has the commands that several hints offer.
+
+// StopCommand returns the command that stops a network.
+func StopCommand(purpose, network string) problem.Command {
+	return problem.NewCommand(purpose, "stop-network").On(network)
+}
+
+// ResumeCommand returns the command that resumes the user's network.
+func ResumeCommand() problem.Command {
+	return problem.NewCommand("to resume it", "start-network", "--resume")
+}
+
+// resumeAsideCommand returns the command that resumes a network whose ports another network may have taken.
+func resumeAsideCommand(purpose, network string) problem.Command {
+	return problem.NewCommand(purpose, "start-network", "--resume", "--ports-origin", 0).On(network)
+}
