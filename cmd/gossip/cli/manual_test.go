@@ -148,7 +148,7 @@ func TestManualNamesWhatExists(t *testing.T) {
 			words := clitest.ShellWords(line[1] + line[2])
 			root := newRootCommand(clitest.NewCommand(), commandGroups(words))
 			root.InitDefaultHelpCmd()
-			cmd, args, err := root.Find(words)
+			cmd, args, err := root.Find(separateArguments(root, words))
 			require.NoError(t, err, "%s: %s", name, line[0])
 			assert.True(t, cmd.HasParent(), "%s: %s: no such command", name, line[0])
 			assert.NoError(t, cmd.ParseFlags(args), "%s: %s", name, line[0])
