@@ -9,8 +9,8 @@ func StopCommand(purpose, network string) problem.Command {
 	return problem.NewCommand(purpose, "stop-network").On(network)
 }
 
-// ResumeCommand returns the command that resumes the user's network.
-func ResumeCommand() problem.Command {
+// resumeCommand returns the command that resumes the user's network.
+func resumeCommand() problem.Command {
 	return problem.NewCommand("to resume it", "start-network", "--resume")
 }
 

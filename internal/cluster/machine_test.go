@@ -92,7 +92,7 @@ func TestOnlyTheUserCanSayThatAnotherMachineIsGone(t *testing.T) {
 	require.NoError(t, lab.startAs(t, onLogin2).Kill([]int{1, 2}))
 	lab.assertLeftAlone(t, "it was started on login2, and may still run there")
 	_, err := lab.Open(lab.name)
-	assert.Contains(t, text.Target{}.Hint(problem.AdviceOf(err)), "gossip stop-network --forget -N "+lab.name)
+	assert.Contains(t, text.Target{}.HintOf(err), "gossip stop-network --forget -N "+lab.name)
 
 	machine, err := lab.Forget(t.Context(), lab.name)
 	require.NoError(t, err)

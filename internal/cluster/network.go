@@ -142,7 +142,7 @@ func (n *Network) noteEnd() error {
 // endedError returns the NotRunning error for this network. how completes the sentence that begins with its name.
 func (n *Network) endedError(how string) *problem.Error {
 	if n.record.Durable {
-		return problem.Newf(problem.NotRunning, "network %q %s", n.record.Network, how).WithCommand(ResumeCommand())
+		return problem.Newf(problem.NotRunning, "network %q %s", n.record.Network, how).WithCommand(resumeCommand())
 	}
 	return notRunning("network %q %s", n.record.Network, how)
 }

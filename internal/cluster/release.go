@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"gossip/internal/base/parallel"
@@ -57,7 +58,7 @@ func withLeftovers(startErr, releaseErr error) error {
 		Text: errors.Join(startErr, releaseErr).Error(),
 		Hint: joinHints(problem.HintOf(startErr), problem.HintOf(releaseErr)),
 
-		Commands: problem.AdviceOf(releaseErr).Commands,
+		Commands: slices.Concat(problem.AdviceOf(startErr).Commands, problem.AdviceOf(releaseErr).Commands),
 	}
 }
 

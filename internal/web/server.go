@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/web/lesson"
 	"gossip/internal/web/recording"
 )
@@ -50,16 +51,16 @@ func (o Options) routes() *http.ServeMux {
 	replayer := &replayer{trace: o.Trace, judged: o.Judged}
 
 	mux := http.NewServeMux()
-	mux.Handle("POST /run", JSONHandler(withSettings(o.Recorder.Run)))
-	mux.Handle("POST /measure", JSONHandler(withSettings(o.Recorder.Measure)))
-	mux.Handle("POST /replay", JSONHandler(replayer.replay))
-	mux.Handle("POST /map", JSONHandler(serveMap))
-	mux.Handle("POST /flags", JSONHandler(listFlags))
-	mux.Handle("POST /form", JSONHandler(o.describeSettings))
-	mux.Handle("POST /commands", JSONHandler(o.listCommands))
-	mux.Handle("POST /change", JSONHandler(o.changeSettings))
-	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
-	mux.Handle("POST /lessons", JSONHandler(o.listLessons))
+	mux.Handle("POST /run", JSONHandler(text.Target{}, withSettings(o.Recorder.Run)))
+	mux.Handle("POST /measure", JSONHandler(text.Target{}, withSettings(o.Recorder.Measure)))
+	mux.Handle("POST /replay", JSONHandler(text.Target{}, replayer.replay))
+	mux.Handle("POST /map", JSONHandler(text.Target{}, serveMap))
+	mux.Handle("POST /flags", JSONHandler(text.Target{}, listFlags))
+	mux.Handle("POST /form", JSONHandler(text.Target{}, o.describeSettings))
+	mux.Handle("POST /commands", JSONHandler(text.Target{}, o.listCommands))
+	mux.Handle("POST /change", JSONHandler(text.Target{}, o.changeSettings))
+	mux.Handle("POST /graph", JSONHandler(text.Target{}, o.storeGraph))
+	mux.Handle("POST /lessons", JSONHandler(text.Target{}, o.listLessons))
 	return mux
 }
 
@@ -84,8 +85,9 @@ func withoutFolders(files http.Handler) http.HandlerFunc {
 	}
 }
 
-// JSONHandler returns a handler that calls f, and sends its result or its error as JSON.
-func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
+// JSONHandler returns a handler that calls f, and sends its result or its error as JSON. The commands in a
+// hint are for the network of target.
+func JSONHandler[T any](target text.Target, f func(*http.Request) (T, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		reply, err := f(r)
 		w.Header().Set("Content-Type", "application/json")
@@ -99,7 +101,7 @@ func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 			status = http.StatusBadRequest
 		}
 		w.WriteHeader(status)
-		_ = json.NewEncoder(w).Encode(map[string]string{"error": err.Error(), "hint": problem.HintOf(err)})
+		_ = json.NewEncoder(w).Encode(map[string]string{"error": err.Error(), "hint": target.HintOf(err)})
 	})
 }
 

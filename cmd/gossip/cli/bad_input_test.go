@@ -128,7 +128,7 @@ func ofTheProgram() []badLine {
 		{"param where there are none", []string{"list-nodes", "--fanout", "3"}, "unknown flag: --fanout",
 			"gossip list-nodes --help"},
 		{"unknown output", []string{"list-nodes", "-o", "yaml"},
-			`invalid value "yaml" for --output: it must be text or json`, "gossip list-nodes -o json\n"},
+			`invalid value "yaml" for --output: it must be text or json`, "gossip list-nodes --help\n"},
 		{"bad network", []string{"list-nodes", "-N", "../x"}, `cannot begin with "."`, "A-Z"},
 		{"empty network", []string{"list-nodes", "-N", ""}, "cannot be empty", "A-Z"},
 		{"unknown help topic", []string{"help", "exit-cods"}, `unknown command "exit-cods"`, "help exit-codes"},

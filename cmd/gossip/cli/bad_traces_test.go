@@ -39,7 +39,7 @@ func ofTraces() []badLine {
 			"did you mean plumtree?"},
 		{"compare param", []string{"compare", "--param", "k=2"}, `flood has no parameter "k"`, ""},
 		{"compare pairs", []string{"compare", "--protocol", "averaging", "--param", "pairing=matching"},
-			"needs a central coordinator", "simulate --protocol averaging --param pairing=matching --synchronous"},
+			"needs a central coordinator", "use gossip simulate --synchronous"},
 		{"compare messages", []string{"compare", "--messages", "-1"}, "from 0 to 1000", ""},
 		{"compare messages of aggregation", []string{"compare", "--protocol", "pushsum", "--messages", "7"},
 			"spreads no messages, so --messages does not apply", "omit it"},

@@ -46,8 +46,8 @@ func addSuggestion(ctx context.Context, c *running.Command, err error, report ex
 	return program.Advise(c.Args, err, advice)
 }
 
-// canRepeat reports whether a command line can be checked again, and shown in a hint. A pipe cannot be read twice,
-// and a large file would delay the error.
+// canRepeat reports whether a command line can be checked again, and pasted from a hint. A pipe cannot be read twice,
+// a large file would delay the error, and a hint cannot show control characters.
 func canRepeat(args []string) bool {
 	const maxLength, maxFileSize = 2000, 10 << 20
 	line := strings.Join(args, " ")
@@ -60,7 +60,7 @@ func canRepeat(args []string) bool {
 		}
 		return !info.Mode().IsRegular() || info.Size() > maxFileSize
 	}
-	return len(line) <= maxLength && !slices.ContainsFunc(args, isReadOnce)
+	return len(line) <= maxLength && line == text.Printable(line) && !slices.ContainsFunc(args, isReadOnce)
 }
 
 // describeProgram describes the commands to package suggest. Call release when the description is no longer needed.

@@ -16,8 +16,8 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-// wrongLines are mistakes on a network of four nodes, in a folder with usersFiles. None names a file as an output, or
-// a node or a network to end.
+// wrongLines are mistakes on a network of four nodes, in a folder with usersFiles. None may lead to a hint that
+// changes one of these files, or ends a node.
 var wrongLines = []string{
 	// The hint has a command for the network.
 	"start-network", "start-network --resume", "heal crash", "fault 'slow 2 by 2'",
@@ -27,6 +27,7 @@ var wrongLines = []string{
 	// A guess is near a command that ends something.
 	"top", "step", "kill", "quit", "clean", "exit", "reset", "crash", "reboot", "stop-node", "stop node",
 	"restart-network", "fault kill", "remove", "remove link 1 3", "remove-node 3 --dry-run", "stop-network --dry-run",
+	"remove-node 3 --from 4", "stop-network default -N lab",
 
 	// A guess is near a command that writes a file.
 	"graph", "graph edges.csv", "draw graph.gml", "plot --file edges.csv", "plot -o svg", "simulate --plot",

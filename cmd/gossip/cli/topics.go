@@ -246,6 +246,6 @@ If its output is a closed pipe, a command cleans up and then ends silently by SI
 With -o json, an error is one line of JSON on stderr that includes the exit code:
 
   {"error":"no network named \"demo\" is running",
-   "hint":"gossip start-network -N demo","code":10}`
+   "hint":"to start it: gossip start-network -N demo","code":10}`
 	return newTopic(c, "exit-codes", "The exit codes of all commands", help, exit.Codes())
 }

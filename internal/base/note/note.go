@@ -9,7 +9,7 @@ import (
 
 // A Note is a remark for the user. Most notes need only a text.
 type Note struct {
-	Text       string           // a sentence in lower case and without a period; it may quote the user's input unescaped
+	Text       string           // a sentence in lower case, without a period; it may quote unescaped input
 	Hint       string           // what to do next; "" if there is nothing to add to the text
 	Command    *problem.Command // a command to paste, or nil
 	Kind       Kind

@@ -86,3 +86,6 @@ func (t Target) words(c problem.Command) []string {
 func (t Target) Hint(a problem.Advice) string {
 	return strings.TrimSpace(a.Hint + "\n" + strings.Join(t.Lines(a.Commands...), "\n"))
 }
+
+// HintOf calls Hint with the advice of an error.
+func (t Target) HintOf(err error) string { return t.Hint(problem.AdviceOf(err)) }

@@ -55,7 +55,7 @@ func deadError(rec *record.Network, id int) error {
 	err := problem.Newf(problem.Failed, "node %d is dead: its process has exited", id)
 	for _, f := range rec.Faults {
 		if f.Kind == fault.Down && slices.Contains(f.Nodes, id) {
-			return err.Offer("the fault "+f.Quoted()+" stopped it; to restart it", "heal", f.Name)
+			return err.Offer("the fault "+f.Quoted()+" stopped it; to clear that fault", "heal", f.Name)
 		}
 	}
 	return err.Offer("to restart it", "restart-node", id)

@@ -38,7 +38,8 @@ func (o *Options) checkSigningFlags() error {
 	lacksKeyFlag := s.privatePath == "" || s.publicPath == ""
 	switch {
 	case !s.isSigned && hasKeyFlag:
-		return problem.Usagef("--signing-key and --public-keys apply only with --signed").WithHint("add --signed").Lacking("--signed")
+		return problem.Usagef("--signing-key and --public-keys apply only with --signed").
+			WithHint("add --signed").Lacking("--signed")
 	case s.isSigned && !o.inherit && lacksKeyFlag:
 		return problem.Usagef("--signed requires --signing-key and --public-keys").WithHint(createKeysHint)
 	}

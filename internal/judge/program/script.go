@@ -99,7 +99,8 @@ func (f Flag) firstLineHint(path string) string {
 	if interpreter == "" {
 		return "make the first line name the interpreter, as in #!/usr/bin/env python3"
 	}
-	return "make the first line #!/usr/bin/env " + interpreter + ", or write: " + f.write(interpreter+" "+shellWord(path))
+	return "make the first line #!/usr/bin/env " + interpreter + ", or write: " +
+		f.write(interpreter+" "+shellWord(path))
 }
 
 // readHead returns the beginning of a regular file, or "" if it cannot be read.

@@ -118,7 +118,8 @@ func missedAdvice(protocol gossip.ProtocolInfo, several bool) problem.Advice {
 
 	advice.Hint = what + " may still be spreading, so try a longer --timeout"
 	if protocol.Name != "" && !protocol.Reliable {
-		advice.Hint = fmt.Sprintf("protocol %s does not guarantee delivery, so %s may have died out", protocol.Name, what)
+		advice.Hint = fmt.Sprintf("protocol %s does not guarantee delivery, so %s may have died out",
+			protocol.Name, what)
 	}
 	return advice
 }

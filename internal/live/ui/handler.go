@@ -43,17 +43,18 @@ func (o Options) addNetworkRoutes(mux *http.ServeMux) {
 	}
 
 	messages := &messageLister{options: o}
+	target := o.target()
 
 	mux.HandleFunc("POST /network", func(w http.ResponseWriter, r *http.Request) {
 		o.follow(w, r, &commands, messages)
 	})
-	mux.Handle("POST /network/messages", web.JSONHandler(messages.serve))
-	mux.Handle("POST /network/node", web.JSONHandler(o.inspectNode))
-	mux.Handle("POST /network/trace", web.JSONHandler(o.traceMessage))
-	mux.Handle("POST /network/status", web.JSONHandler(o.status))
-	mux.Handle("POST /network/start", counted(web.JSONHandler(o.start)))
-	mux.Handle("POST /network/stop", counted(web.JSONHandler(o.stop)))
-	mux.Handle("POST /do", counted(web.JSONHandler(o.do)))
+	mux.Handle("POST /network/messages", web.JSONHandler(target, messages.serve))
+	mux.Handle("POST /network/node", web.JSONHandler(target, o.inspectNode))
+	mux.Handle("POST /network/trace", web.JSONHandler(target, o.traceMessage))
+	mux.Handle("POST /network/status", web.JSONHandler(target, o.status))
+	mux.Handle("POST /network/start", counted(web.JSONHandler(target, o.start)))
+	mux.Handle("POST /network/stop", counted(web.JSONHandler(target, o.stop)))
+	mux.Handle("POST /do", counted(web.JSONHandler(target, o.do)))
 }
 
 // readRequest decodes the JSON object in the body of a request. fields lists its fields for the hint of an error.

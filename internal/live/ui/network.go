@@ -51,8 +51,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 
 		network, err := o.StateDir.Open(o.Network)
 		if err != nil {
-			hint := o.target().Hint(problem.AdviceOf(err))
-			send("ended", map[string]string{"message": err.Error(), "hint": hint})
+			send("ended", map[string]string{"message": err.Error(), "hint": o.target().HintOf(err)})
 			continue
 		}
 

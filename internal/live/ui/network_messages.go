@@ -51,10 +51,11 @@ type listedMessage struct {
 }
 
 // newMessagePage returns a page without paths. err is the error with which the messages were fetched, or nil.
-func newMessagePage(rec record.Network, messages []observe.HeldMessage, skip, total int, err error) messagePage {
+func (o Options) newMessagePage(rec record.Network, messages []observe.HeldMessage, skip, total int,
+	err error) messagePage {
 	page := messagePage{Messages: []listedMessage{}, Skip: skip, Size: pageSize, Total: total}
 	if err != nil {
-		page.Problem = problemText(err)
+		page.Problem = o.problemText(err)
 	}
 
 	for _, m := range messages {
@@ -76,8 +77,8 @@ func shownText(message string) string { return text.Printable(text.Excerpt(messa
 func textPage(rec record.Network) text.Page { return text.Page{Label: rec.File.Label} }
 
 // problemText returns an error with its hint.
-func problemText(err error) string {
-	if hint := problem.HintOf(err); hint != "" {
+func (o Options) problemText(err error) string {
+	if hint := o.target().HintOf(err); hint != "" {
 		return err.Error() + "; " + hint
 	}
 	return err.Error()
@@ -138,7 +139,7 @@ func (l *messageLister) serve(r *http.Request) (messagePage, error) {
 
 	_, nodes, err := l.options.surveyNetwork(r.Context())
 	if err != nil {
-		return newMessagePage(record.Network{}, nil, request.Skip, 0, err), nil
+		return l.options.newMessagePage(record.Network{}, nil, request.Skip, 0, err), nil
 	}
 	return l.page(r.Context(), observe.StoreVersions(nodes), request.Skip), nil
 }
@@ -146,9 +147,9 @@ func (l *messageLister) serve(r *http.Request) (messagePage, error) {
 func (l *messageLister) page(ctx context.Context, stores map[int]observe.StoreVersion, skip int) messagePage {
 	network, err := l.options.StateDir.Open(l.options.Network)
 	if err != nil {
-		return newMessagePage(record.Network{}, nil, skip, 0, err)
+		return l.options.newMessagePage(record.Network{}, nil, skip, 0, err)
 	}
 
 	messages, total, err := l.holdings.List(ctx, network, stores, observe.Range{Skip: skip, Count: pageSize})
-	return newMessagePage(network.Record(), messages, skip, total, err)
+	return l.options.newMessagePage(network.Record(), messages, skip, total, err)
 }

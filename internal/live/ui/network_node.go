@@ -44,7 +44,7 @@ func (o Options) inspectNode(r *http.Request) (inspectedNode, error) {
 
 func (o Options) askNode(ctx context.Context, id, skip int) inspectedNode {
 	failed := func(err error) inspectedNode {
-		return inspectedNode{Peers: []listedPeer{}, messagePage: newMessagePage(record.Network{}, nil, skip, 0, err)}
+		return inspectedNode{Peers: []listedPeer{}, messagePage: o.newMessagePage(record.Network{}, nil, skip, 0, err)}
 	}
 
 	network, err := o.StateDir.Open(o.Network)
@@ -64,7 +64,7 @@ func (o Options) askNode(ctx context.Context, id, skip int) inspectedNode {
 	}
 
 	messages, total, err := observe.HeldBy(ctx, network, id, observe.Range{Skip: skip, Count: pageSize})
-	node.messagePage = newMessagePage(rec, messages, skip, total, err)
+	node.messagePage = o.newMessagePage(rec, messages, skip, total, err)
 	for i, m := range messages {
 		node.Messages[i].Paths = listPaths(names, m.Arrivals)
 	}

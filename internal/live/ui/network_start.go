@@ -44,10 +44,10 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 	}
 
 	_, err = o.StateDir.Open(o.Network)
-	s := networkStatus{
+	return networkStatus{
 		Name:            o.Network,
 		Running:         err == nil,
-		Flags:           []string{},
+		Flags:           append([]string{}, o.target().Flags()...), // never null in JSON
 		Open:            o.OpenNodes,
 		MinNodes:        minStartNodes,
 		MaxNodes:        maxStartNodes,
@@ -55,9 +55,7 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 		DefaultProtocol: catalog.DefaultProtocol,
 		Topologies:      topologies,
 		DefaultTopology: defaultStartTopology,
-	}
-	s.Flags = append(s.Flags, o.target().Flags()...)
-	return s, nil
+	}, nil
 }
 
 // startChoices holds everything that a request can choose for a new network. Empty fields mean the defaults.

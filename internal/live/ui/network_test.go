@@ -155,6 +155,18 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.Contains(t, reply.Body.String(), "the web UI cannot run the command")
 }
 
+func TestThePageGetsCommandsForItsOwnNetwork(t *testing.T) {
+	o := realProgram(t)
+	want := "to start it: gossip start-network -N test --state-dir " + o.StateDir.Path
+
+	for route, request := range map[string]string{
+		"/do":               `["heal"]`,
+		"/network/messages": `{}`,
+	} {
+		assert.Contains(t, post(t, o, route, request).Body.String(), want, route)
+	}
+}
+
 func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
 	o := realProgram(t)
 	gossipCommand(t, o, "start-network", "-n", "4", "--ports-origin", "0")

@@ -18,8 +18,8 @@ type Need struct {
 	AtAnyPoint bool
 }
 
-// newNeed returns a need with a fixed error and hint. The format has one verb, for the name of the setting. For missing,
-// see problem.Advice.
+// newNeed returns a need with a fixed error and hint. The format has one verb, for the name of the setting. For
+// missing, see problem.Advice.
 func newNeed(format, hint string, holds func(*Network) bool, missing ...string) *Need {
 	return &Need{
 		Holds: holds,

@@ -33,7 +33,8 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 
 	if pairing := protocol.Pairing(); pairing != gossip.NoPairing && !s.IsSynchronous() {
 		return problem.Usagef("protocol %s with pairing=%s needs synchronous rounds, "+
-			"because the pairs are chosen centrally", info.Name, pairing).WithHint("add --synchronous").Lacking("--synchronous")
+			"because the pairs are chosen centrally", info.Name, pairing).
+			WithHint("add --synchronous").Lacking("--synchronous")
 	}
 	if protocol.Linger() > 0 && s.IsSynchronous() {
 		return problem.Usagef("linger cannot be used with --synchronous").

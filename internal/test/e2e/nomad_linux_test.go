@@ -205,7 +205,8 @@ func (l *lab) jobRuns() {
 	assert.Regexp(l, "warning: .* Nomad deletes them with the job: .* host host2 ", out)
 	assert.Equal(l, "stopped", l.field("list-networks", "networks.0.state"))
 	assert.Equal(l, "true", l.field("list-networks", "networks.0.holds_hosts"))
-	assert.Regexp(l, "(?s)to release them: gossip stop-network -N "+l.name+".*stopped, holds hosts", l.do("list-networks"))
+	assert.Regexp(l, "(?s)to release them: gossip stop-network -N "+l.name+".*stopped, holds hosts",
+		l.do("list-networks"))
 
 	f.set(func() { f.denied = "" })
 	l.env = nil // another shell finds the job, too
@@ -218,7 +219,7 @@ func (l *lab) jobRuns() {
 	l.env = env
 	l.start("circular -n 3")
 	l.kill(1, 2, 3)
-	assert.Contains(l, l.fails(exitNotRunning, "list-nodes"), "releases its hosts")
+	assert.Contains(l, l.fails(exitNotRunning, "list-nodes"), "to release its hosts: gossip stop-network -N "+l.name)
 	l.do("stop-network --all")
 	assert.True(l, f.isEmpty())
 }

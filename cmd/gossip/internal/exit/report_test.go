@@ -68,7 +68,7 @@ func TestHints(t *testing.T) {
 		"the cluster has better": {&problem.Error{Text: "x", Err: ended, Hint: "better"}, "better"},
 		"a stranger that ended":  {&client.ClosedError{Addr: "h:1"}, ""},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tt.want, text.Target{}.Hint(problem.AdviceOf(tt.err))) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tt.want, text.Target{}.HintOf(tt.err)) })
 	}
 }
 

@@ -1,6 +1,9 @@
 package suggest
 
 import (
+	"slices"
+	"strings"
+
 	"gossip/cmd/gossip/internal/cmdline"
 	"gossip/internal/base/problem"
 )
@@ -17,9 +20,10 @@ func addMissing(r refusal) []candidate {
 	return lines(r.Append(cmdline.Parse(r.Cmd, missing).Items...))
 }
 
-// useSimulator gives the line of compare to simulate, because people expect compare to compare settings.
+// useSimulator gives a line of compare with a list to simulate, because people expect compare to compare settings.
 func useSimulator(r refusal) []candidate {
-	if r.Cmd.Name() != "compare" {
+	hasList := func(item cmdline.Item) bool { return strings.Contains(item.Value, ",") }
+	if r.Cmd.Name() != "compare" || !slices.ContainsFunc(r.Items, hasList) {
 		return nil
 	}
 	const reason = "compare checks the simulator against real nodes; simulate compares settings"

@@ -80,7 +80,8 @@ func separatorFor(flag cmdline.Item, next string) (separator string, ok bool) {
 // joinArguments corrects a text without its quotes, and a list of topologies without its commas.
 func joinArguments(r refusal) []candidate {
 	arguments := r.Arguments()
-	if len(arguments) < 2 {
+	isQuoted := func(word string) bool { return strings.Contains(word, " ") } // then no quotes are forgotten
+	if len(arguments) < 2 || slices.ContainsFunc(r.ArgumentWords(), isQuoted) {
 		return nil
 	}
 	join := func(keep int, separator, reason string) []candidate {

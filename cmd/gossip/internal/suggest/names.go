@@ -98,11 +98,8 @@ func respellName(r refusal) (candidates []candidate) {
 		if item.Name == "param" {
 			names = paramNames()
 		}
-		if item.IsArgument() && r.takesTopology {
-			names = allNames()
-		}
-		if item.IsArgument() && r.Cmd.Name() == "help" {
-			names = append(allNames(), similarCommands(r.Cmd.Root(), item.Value)...)
+		if item.IsArgument() && (r.takesTopology || r.Cmd.Name() == "help") {
+			names = append(names, allNames()...)
 		}
 
 		for _, part := range partsOf(item.Value) {
@@ -118,10 +115,13 @@ func respellName(r refusal) (candidates []candidate) {
 	return candidates
 }
 
-// offeredValues returns the values that the shell's completion offers for a flag.
+// offeredValues returns the values that the shell's completion offers for a flag, or with "" for an argument.
 func offeredValues(cmd *cobra.Command, flag string) (values []string) {
-	complete, ok := cmd.GetFlagCompletionFunc(flag)
-	if !ok {
+	complete := cmd.ValidArgsFunction
+	if flag != "" {
+		complete, _ = cmd.GetFlagCompletionFunc(flag)
+	}
+	if complete == nil {
 		return nil
 	}
 

@@ -146,7 +146,7 @@ func (p pattern) cutFlag(r refusal, line cmdline.Line, values variables) (rest c
 		}
 
 		// If the command has the flag, only its value is wrong. A row that renames the flag must then not apply.
-		isRenaming := slices.Contains([]string{"$A", "$B", "$N", "$TEXT"}, want.Value)
+		isRenaming := slices.Contains([]string{"$A", "$B", "$N", "$NODE", "$TEXT"}, want.Value)
 		if isRenaming && r.accepts(item.Name) {
 			continue
 		}
@@ -164,7 +164,8 @@ func (p pattern) cutFlag(r refusal, line cmdline.Line, values variables) (rest c
 	return line, false
 }
 
-// addTo adds the command, the arguments and the flags of the pattern to a line. It fails if the command lacks a flag.
+// addTo adds the command, the arguments and the flags of the pattern to a line. It fails if the command lacks a flag,
+// or if a flag would replace a value that the user has typed.
 func (p pattern) addTo(line cmdline.Line, values variables) (_ cmdline.Line, ok bool) {
 	if p.command != anyCommand {
 		line = line.WithCommand(p.command)
@@ -174,8 +175,10 @@ func (p pattern) addTo(line cmdline.Line, values variables) (_ cmdline.Line, ok 
 	}
 
 	for _, flag := range p.flags {
-		alone := cmdline.Parse(line.Cmd, []string{flag.Flag})
-		if alone.Items[0].IsUnknown {
+		declared := cmdline.Parse(line.Cmd, []string{flag.Flag}).Items[0]
+		isRepeatable := declared.Name == "param" || declared.Name == "fault"
+		wouldReplace := flag.HasValue && line.Has(declared.Name) && !isRepeatable
+		if declared.IsUnknown || wouldReplace {
 			return line, false
 		}
 

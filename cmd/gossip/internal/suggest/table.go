@@ -106,6 +106,7 @@ func commandRows() []row {
 func argumentRows() []row {
 	const (
 		nodeCommands = "send-message|get-messages|list-peers|remove-node|restart-node|logs|list-members|sample-peers"
+		nodeFlags    = "--node|--nodes|--from|--to|--id|-n"
 		textFlags    = "--message|--text|--msg|-m"
 		waits        = "the command always waits until it is done"
 		nodeIsFirst  = "the first argument is a node"
@@ -113,7 +114,8 @@ func argumentRows() []row {
 		oneNode      = "get-messages shows one node; trace shows which nodes have a message"
 	)
 	return []row{
-		{typed: nodeCommands + " --node|--nodes|--from|--to|--id|-n $A", meant: "* $A"},
+		{typed: nodeCommands + " . " + nodeFlags + " $NODE", meant: "* $NODE"},
+		{typed: "send-message|get-messages $TEXT " + nodeFlags + " $NODE", meant: "* $NODE $TEXT"},
 		{typed: "send-message|get-messages|list-peers|logs 0", meant: "* 1", reason: "node IDs begin at 1"},
 
 		// Sending messages.
@@ -238,7 +240,6 @@ func valueRows() []row {
 	return []row{
 		{typed: "* --output|--out|--save|--export|--chart|--graph|--draw $IMAGE", meant: "* --plot $IMAGE"},
 		{typed: "* --plot", meant: "* --plot plot.svg"},
-		{typed: "* --output csv|yaml", meant: "* -o json", reason: "the format for programs is JSON"},
 		{typed: "* --metric|--metrics rounds", meant: "* --metrics t_last --synchronous", reason: inRounds},
 		{typed: "* --per round|rounds|cycle|step", meant: "* --per time --synchronous", reason: inRounds},
 	}

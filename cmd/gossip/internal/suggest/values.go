@@ -45,7 +45,7 @@ func respellValue(r refusal) (candidates []candidate) {
 		if thousands().MatchString(value) {
 			spellings = append(spellings, strings.NewReplacer(",", "", "_", "").Replace(value))
 		}
-		if item.Name == "plot" {
+		if item.Name == "plot" && value != "" {
 			spellings = append(spellings, strings.TrimSuffix(value, filepath.Ext(value))+".png")
 		}
 		if !item.IsArgument() && bareNumbers().MatchString(value) {

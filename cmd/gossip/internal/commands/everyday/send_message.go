@@ -25,7 +25,7 @@ Send a message to a node, which spreads it through the network. NODE is the ID o
 returns as soon as a second node holds the message, and warns if no peer confirms that. Add --wait to wait until all
 live nodes have it.
 
-TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that begins with a hyphen.
+TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that looks like a flag.
 
 With --wait, the command reports how long the message took to reach all live nodes, or the fraction of them that
 --coverage gives. The default --timeout is extended for a long latency and for protocols with long timers. If a fault

@@ -101,7 +101,8 @@ func (p *placementArgs) parse(c *running.Command, given func(flag string) bool) 
 		return none, problem.Usagef("--key-file requires --slices").
 			WithHint("omit --key-file: without --slices, a new key is generated when one is needed")
 	case p.scheduler != "" && p.job.Hosts == 0:
-		return none, problem.Usagef("--on nomad requires the number of machines").WithHint("add --hosts 3")
+		return none, problem.Usagef("--on nomad requires the number of machines").
+			WithHint("add --hosts 3").Lacking("--hosts", "3")
 	case p.scheduler != "":
 		return cluster.Placement{Job: &p.job}, nomad.CheckOptions(p.job)
 	case p.slices == nil:

@@ -47,7 +47,7 @@ The metrics of simulations are a different set; see gossip help simulate-metrics
 func runMetrics(ctx context.Context, c *running.Command, addr string, hasOutputFlag bool) error {
 	network, err := c.Open()
 	if problem.KindOf(err) == problem.NotRunning {
-		err = problem.WithAdvice(err, problem.AdviceOf(err)).
+		err = problem.Wrap(err, "").
 			WithCommand(problem.ExactCommand("for the metrics of simulations", "help", "simulate-metrics"))
 	}
 	if err != nil {

@@ -135,7 +135,7 @@ func errNoKey(rec record.Network, reply *client.Reply, key string) error {
 			"the shared state; choose another with --node"))
 	}
 	if words := nodeCommandForRead(rec, key); words != nil {
-		return err.WithHint("get reads a key of the shared state").Offer(meantNode, words)
+		return err.WithHint("get reads a key of the shared state").Offer("if you meant a node", words)
 	}
 	return err.WithHint("the key was never written, was deleted, or has not reached this node yet").
 		Offer("to list all keys", "get")

@@ -154,7 +154,8 @@ func runWrite(ctx context.Context, c *running.Command, node int, w crdt.Write) e
 
 	err = printWritten(c, network, writeResult{WriteReply: reply, single: w})
 	if needsNote {
-		noteKeyIsNoNode(c, network.Record(), w)
+		c.Note("%q is a key of the shared state here, and not a node; for nodes, there are send-message, add-node "+
+			"and remove-node", w.Key)
 	}
 	return err
 }

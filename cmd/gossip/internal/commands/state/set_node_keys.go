@@ -6,20 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"gossip/cmd/gossip/internal/running"
-	"gossip/internal/base/note"
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/crdt"
 	"gossip/internal/real/client"
 )
 
 // This file recognizes commands on the shared state that were probably meant for nodes, such as "delete 5".
-
-// meantNode is the purpose of the commands that are offered instead.
-const meantNode = "if you meant a node"
 
 func isWordNode(key string) bool {
 	return slices.Contains([]string{"node", "nodes"}, strings.ToLower(key))
@@ -48,24 +41,6 @@ func nodeCommandForRead(rec record.Network, key string) []string {
 	return nil
 }
 
-// nodeCommandForWrite returns the command that the user may have meant by a write whose key looks like a node, or nil.
-func nodeCommandForWrite(rec record.Network, w crdt.Write) *problem.Command {
-	id := nodeLike(rec, w.Key)
-	if isWordNode(w.Key) {
-		id = nodeLike(rec, w.Value)
-	}
-
-	switch {
-	case w.Op == crdt.Add || w.Op == crdt.AddElement:
-		return new(problem.NewCommand(meantNode, "add-node"))
-	case w.Op == crdt.Set && !isWordNode(w.Key):
-		return new(problem.NewCommand(meantNode, "send-message", id).WithText(w.Value))
-	case w.Op != crdt.Set && id != "":
-		return new(problem.NewCommand(meantNode, "remove-node", id))
-	}
-	return nil
-}
-
 // mayMeanNode reports whether a key is the word node, or else is the ID of a node and has no value at the asked node.
 func mayMeanNode(ctx context.Context, network *cluster.Network, asked int, key string) bool {
 	if nodeLike(network.Record(), key) == "" {
@@ -81,11 +56,4 @@ func mayMeanNode(ctx context.Context, network *cluster.Network, asked int, key s
 	hasValue := false
 	err = reply.EachValue(ctx, func(client.Value) { hasValue = true })
 	return err == nil && !hasValue
-}
-
-// noteKeyIsNoNode says that a write has acted on a key, and names the command for nodes.
-func noteKeyIsNoNode(c *running.Command, rec record.Network, w crdt.Write) {
-	n := note.Newf("%q is a key of the shared state here, and not a node", w.Key)
-	n.Command = nodeCommandForWrite(rec, w)
-	c.PrintNote(n)
 }
