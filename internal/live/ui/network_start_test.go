@@ -96,6 +96,7 @@ func TestLongThePageSetsAsideADurableNetwork(t *testing.T) {
 	gossipCommand(t, o, "send-message", "1", "hello")
 	gossipCommand(t, o, "stop-network")
 	stopAtEnd(t, o)
-	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "--resume -N "+o.Network+"-previous")
+	resume := "gossip start-network --resume --ports-origin 0 -N test-previous --state-dir " + o.StateDir.Path
+	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), resume)
 	assert.True(t, statusOf(t, o).Running)
 }
