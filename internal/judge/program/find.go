@@ -60,6 +60,7 @@ func lookPath(name string) (string, error) {
 func (f Flag) explainLookup(name string, lookupErr error) error {
 	info, err := os.Stat(name) // for a name without a slash, this looks in the working directory
 	isPath := strings.Contains(name, "/")
+
 	switch {
 	case err != nil && isCommandLine(name):
 		return problem.Usagef("there is no program %q: a whole command line is given as one argument", name).
@@ -84,6 +85,7 @@ func (f Flag) explainLookup(name string, lookupErr error) error {
 	case !hasExecuteBit(info):
 		return problem.Usagef("the program %q is not executable", name).WithHint(f.runHint(name, info))
 	}
+
 	return problem.Usagef("cannot run %q: %v", name, withoutPath(errors.Unwrap(lookupErr))).
 		WithHint("check its permissions, and that its file system is not mounted with noexec")
 }

@@ -79,6 +79,7 @@ func (f Flag) explainFormat(path string) error {
 		return problem.Usagef("the system cannot run the interpreter in the #! line of %q", path).
 			WithHint(f.firstLineHint(path))
 	}
+
 	return problem.Usagef("the script %q does not begin with a #! line", path).WithHint(f.firstLineHint(path))
 }
 
