@@ -28,7 +28,7 @@ func (t Traced) WriteText(p text.Page) error {
 	})
 
 	p.Printf("\n")
-	summaryErr := t.SummaryTable(p).Write(p)
+	summaryErr := t.summaryTable(p, true).Write(p)
 	opinionsErr := t.Opinions.WriteText(p)
 	return errors.Join(summaryErr, opinionsErr)
 }
@@ -93,8 +93,11 @@ func sendersText(p text.Page, copies []Copy) string {
 	return senders
 }
 
-// SummaryTable returns the figures that follow the tree. Each row has a label and a value.
-func (t *Traced) SummaryTable(p text.Page) *text.Table {
+// BriefTable returns the figures that follow the tree, without the long row of the nodes by hop.
+func (t *Traced) BriefTable(p text.Page) *text.Table { return t.summaryTable(p, false) }
+
+// summaryTable returns the figures of the message. Each row has a label and a value.
+func (t *Traced) summaryTable(p text.Page, withNodesByHop bool) *text.Table {
 	table := new(text.Table)
 	counted := text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic))
 	coverage := fmt.Sprintf("%d of %s (%s)", t.Reached, counted, text.Percent(t.Reached, t.Nodes))
@@ -110,11 +113,9 @@ func (t *Traced) SummaryTable(p text.Page) *text.Table {
 	}
 
 	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
-	hops := make([]string, len(t.Hops))
-	for hop, nodes := range t.Hops {
-		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", text.NoBreak)
+	if withNodesByHop {
+		table.Row("Nodes by hop", t.nodesByHop())
 	}
-	table.Row("Nodes by hop", strings.Join(hops, ", "))
 
 	t.addCopyRows(table)
 	rmr := fmt.Sprintf("%.2f", t.RMR)
@@ -128,6 +129,15 @@ func (t *Traced) SummaryTable(p text.Page) *text.Table {
 			text.ShortTime(c.Uncertainty), text.ShortTime(c.Spread)))
 	}
 	return table
+}
+
+// nodesByHop lists the number of deliveries at each hop.
+func (t *Traced) nodesByHop() string {
+	hops := make([]string, len(t.Hops))
+	for hop, nodes := range t.Hops {
+		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", text.NoBreak)
+	}
+	return strings.Join(hops, ", ")
 }
 
 // addCopyRows adds the rows that count the copies.

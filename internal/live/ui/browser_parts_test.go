@@ -55,7 +55,7 @@ func collectParts(p tab) {
 	}, shownTexts(p, current))
 
 	p.press(kb.ArrowRight)
-	assert.Equal(p, "rebuilt the message from 2 parts at 30.0 ms; the last came after 3 hops: 1 → 4 → 3 → 2",
+	assert.Equal(p, "rebuilt the message from 2 parts at 30.0 ms; the last came after 3 hops: 1 ➜ 4 ➜ 3 ➜ 2",
 		p.text("#node p"))
 	assert.Equal(p, []string{
 		"receives part 1 (2 needed) of the message in SHARD from node 3", "rebuilds the message from 2 parts",
@@ -103,7 +103,7 @@ func followAStem(p tab) {
 		[]string{"1>2 STEM 0", "2>1 duplicate", "2>3 message", "3>4 message"})
 	assert.Subset(p, shownTexts(p, "#legend .marks li"), []string{"first copy", "duplicate", "part (STEM)"})
 	p.press(kb.End + "nnnn")
-	assert.Equal(p, "received the message at 30.0 ms after 3 hops: 1 → 2 → 3 → 4", p.text("#node p"))
+	assert.Equal(p, "received the message at 30.0 ms after 3 hops: 1 ➜ 2 ➜ 3 ➜ 4", p.text("#node p"))
 
 	p.load("topology=line&num-nodes=3&protocol=stemmed&from=1&seed=1&signed=true&fault=corrupt 2&diagram=on")
 	assert.Contains(p, diagramOf(p, "arrows", writeArrow), "2>3 STEM 0 (forged)")

@@ -17,7 +17,7 @@ func followTheReadme(p tab) {
 	typeLine(p, p.options, 3, "/NEW <i>earlier</i>")
 	p.open("show=network&at=1360")
 	expectText(p, "#sent", "<i>earlier</i> from node 3")
-	expectReplay(p, "<i>earlier</i>", 3)
+	expectText(p, "#tense-name", "Live")
 
 	p.fill("#send input", "Hello World")
 	p.click("#send button")
@@ -93,6 +93,7 @@ func pointAtPathThroughRemovedNode(p tab) {
 func compareReplay(p tab, message string) {
 	traced := gossipCommand(p, p.options, "trace", message)
 	figures := traced[strings.Index(traced, "\nCoverage"):]
+	figures = regexp.MustCompile(`Nodes by hop.*\n( .*\n)*`).ReplaceAllString(figures, "") // too long for the page
 	shown := value[string](p, "[...trace.querySelectorAll('th, td')].map((cell) => cell.textContent).join(' ')")
 	assert.Equal(p, strings.Fields(figures), strings.Fields(shown))
 	assert.False(p, value[bool](p, "numbers.checkVisibility()"), "the page has no figures of its own")
@@ -104,11 +105,13 @@ func compareReplay(p tab, message string) {
 		case 1:
 			assert.Equal(p, "origin of the message", p.text("#node p"))
 		case 12:
-			assert.Equal(p, "removed from the network", p.text("#node p"))
+			assert.Equal(p, "removed since, so its times are estimates", p.text("#node p"))
 		default:
 			printed := gossipCommand(p, p.options, "get-messages", strconv.Itoa(id))
 			first := submatches("• "+message+"\n  ↳ (.*)", printed)[0]
-			assert.Regexp(p, ": "+strings.ReplaceAll(first, "➜", "→")+"$", p.text("#node p"))
+			assert.Equal(p, first, value[string](p, fmt.Sprintf(
+				"gossip.sides.map(({ recording: r, t }) => r.path(%d, t, 0).map((i) => r.ids[i]).join(' ➜ '))[0]", index)))
+			assert.Regexp(p, fmt.Sprintf("after %d hops?$", strings.Count(first, "➜")), p.text("#node p"))
 		}
 	}
 }

@@ -28,14 +28,10 @@ type burst struct {
 }
 
 type burstMessage struct {
-	id    string // "" in the placeholder of newBurst; for observe.Trace, "" selects the latest message
+	id    string
 	topic string
 	nodes int // the number of nodes that got the message; with a topic, only its subscribers count
 }
-
-// newBurst returns a burst with a placeholder for the latest message, which may have arrived just before the page
-// was opened. The placeholder counts as having reached all nodes. The first reported delivery replaces it.
-func newBurst() burst { return burst{latest: []burstMessage{{nodes: math.MaxInt}}} }
 
 // add records the deliveries among the events.
 func (b *burst) add(events []observe.Event) error {
@@ -46,9 +42,7 @@ func (b *burst) add(events []observe.Event) error {
 			continue // the event is not a delivery
 		}
 
-		isFirstDelivery := len(b.latest) == 0 || b.latest[0].id == "" // there is no message, or only the placeholder
-		if isFirstDelivery {
-			b.latest = nil
+		if len(b.latest) == 0 { // the delivery begins a burst
 			b.start = math.MaxInt64
 		}
 
@@ -99,22 +93,28 @@ func (b *burst) takeIfEnded(running int, latency time.Duration) (messages []burs
 	b.mu.Lock()
 	defer b.mu.Unlock()
 
-	// The burst has ended after this time without a delivery. Until then, further copies may be in flight.
-	quiet := 200*time.Millisecond + 2*latency
 	isIncomplete := func(m burstMessage) bool {
 		reachedAll := m.nodes >= running
 		reachedSubscribers := m.topic != "" && m.nodes >= len(b.subscribers[m.topic])
 		return !reachedAll && !reachedSubscribers
 	}
-	if slices.ContainsFunc(b.latest, isIncomplete) {
-		quiet += 2 * time.Second // nodes may wait for their next cycle
-	}
+	isComplete := !slices.ContainsFunc(b.latest, isIncomplete)
 
-	if time.Since(b.lastReport) >= quiet {
+	if time.Since(b.lastReport) >= longestPause(latency, isComplete) {
 		messages = b.latest
 		b.latest = nil
 	}
 	return messages, b.start
+}
+
+// longestPause returns the time without a delivery after which a burst has ended. isComplete says whether its messages
+// have reached all nodes.
+func longestPause(latency time.Duration, isComplete bool) time.Duration {
+	pause := 200*time.Millisecond + 2*latency // further copies may be in flight
+	if !isComplete {
+		pause += 2 * time.Second // nodes may wait for their next cycle
+	}
+	return pause
 }
 
 // takeSlowest returns the longest time from acceptance to delivery since the last call, in ms.

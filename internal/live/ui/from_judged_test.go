@@ -124,7 +124,7 @@ func replayAJudgedCrash(p tab) {
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
 	assert.Regexp(p, `Longest path1 hop.*Duplicates1\s*$`, p.text("#numbers"))
-	assert.Equal(p, "• got the value at 7.100s from n0 after 1 hop: n0 → n1\n"+
+	assert.Equal(p, "• got the value at 7.100s from n0 after 1 hop: n0 ➜ n1\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }
 
@@ -152,10 +152,10 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))
 	for _, want := range []string{
 		"origin: a client gave it the value at 7.000s",
-		"• got the value at 7.100s from n0 after 1 hop: n0 → n1\n" +
+		"• got the value at 7.100s from n0 after 1 hop: n0 ➜ n1\n" +
 			"• 1 packet to it lost, from n0 at 7.010s: loss 2%",
 		"got the value between 14.000s and 15.000s, sender unknown",
-		"got the value at 15.100s from n2, hop count unknown: ? → n2 → n3",
+		"got the value at 15.100s from n2, hop count unknown: ? ➜ n2 ➜ n3",
 		"• not reached\n• its final read lacks the value: <i>why</i>",
 	} {
 		p.press("n")

@@ -12,7 +12,7 @@ import (
 
 // addTraced adds to a recording how messages spread among real nodes. Time 0 of the recording is when the first
 // message was accepted, but not earlier than notBeforeNS (a Unix time). A node that had a message before time 0 has it
-// from the start. The recording must have every node that is on a path.
+// from the start, without a sender. The recording must have every node that is on a path.
 func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS int64, latency time.Duration) {
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
@@ -31,6 +31,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 		addChangedTexts(r, m, i, accepted)
 		for _, c := range copiesOf(m, latency) {
 			c.message = i
+			c.isEarlier = c.end+accepted < 0
 			c.start = max(c.start+accepted, 0)
 			c.end = max(c.end+accepted, 0)
 			copies = append(copies, c)
@@ -43,7 +44,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	// Add the packets in the order in which they left.
 	slices.SortStableFunc(copies, func(a, b arrivedCopy) int { return cmp.Compare(a.start, b.start) })
 	for _, c := range copies {
-		if from := index(c.path.Before()); from >= 0 {
+		if from := index(c.path.Before()); from >= 0 && !c.isEarlier {
 			r.Packets.Add(from, index(c.path.Last()), c.start, c.end, c.kind, c.message)
 		}
 	}
@@ -64,6 +65,9 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 		}
 		hop := len(path) - 1
 		from, to := index(c.path.Before()), path[hop]
+		if c.isEarlier {
+			from = noNode // the network may have changed since the copy took its last hop
+		}
 
 		continuesSendersPath := slices.Equal(delivered[holder{from, c.message}], path[:hop])
 		if hasParts || !continuesSendersPath {
@@ -79,7 +83,8 @@ type arrivedCopy struct {
 	path       *gossip.Path
 	start, end int64 // when the last hop began and ended, in µs
 	kind       recording.PacketKind
-	message    int // the index in Recording.Messages
+	message    int  // the index in Recording.Messages
+	isEarlier  bool // the copy arrived before time 0 of the recording
 }
 
 // byEnd orders copies by their arrival. Of two copies of a message that arrive together, one may have caused the

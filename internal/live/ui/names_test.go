@@ -43,7 +43,7 @@ func showNames(p tab) {
 	p.press("n")
 	assert.Equal(p, "Node 1 (<b>Bonn</b>)", p.text("#node h2"))
 	p.press("nn" + kb.End)
-	assert.Contains(p, p.text("#node p"), "<b>Bonn</b> → Gare to Gare → New York")
+	assert.Contains(p, p.text("#node p"), "<b>Bonn</b> ➜ Gare to Gare ➜ New York")
 	p.press(kb.Home)
 	assert.True(p, value[bool](p, `gossip.addFault('crash "Gare to Gare" for 1s')`))
 	assert.Equal(p, `crash "Gare to Gare" at 0.001ms for 1s`, value[string](p, "gossip.settings.get('fault')"))

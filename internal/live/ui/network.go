@@ -92,7 +92,6 @@ func newFollower(network *cluster.Network, send func(kind string, value any), co
 	return &follower{
 		send:     send,
 		network:  network,
-		burst:    newBurst(),
 		stores:   make(chan map[int]observe.StoreVersion, 1),
 		commands: commands,
 	}
@@ -146,12 +145,15 @@ func (f *follower) report(ctx context.Context) {
 	var seenCommands int64
 	nextSurvey := time.Now()
 	for wait.Sleep(ctx, pollInterval) {
+		messages, burstStart := f.burst.takeIfEnded(f.running, f.latency)
+
 		// After a change, do not wait for nextSurvey, which may be far off: a paused node slows down each survey, and
 		// the time between surveys grows with their duration. A suspicion could then begin and end unseen.
 		isOutdated := f.changed.Load() && time.Since(f.surveyedAt) > time.Second/2
+		hasReplay := len(messages) > 0 // it needs the nodes and the faults that came just before its messages
 		hasNewCommand := f.commands.Load() != seenCommands
 		start := time.Now()
-		if start.After(nextSurvey) || isOutdated || hasNewCommand {
+		if start.After(nextSurvey) || isOutdated || hasNewCommand || hasReplay {
 			f.changed.Store(false)
 			seenCommands = f.commands.Load()
 			if err := f.survey(ctx); errors.Is(err, problem.NotRunning) {
@@ -161,9 +163,8 @@ func (f *follower) report(ctx context.Context) {
 			nextSurvey = time.Now().Add(pause)
 		}
 
-		f.trace(ctx)
-		r := f.resting
-		if hasChanges := f.keys.takeChanges(&r, f.latency); hasChanges {
+		f.trace(ctx, messages, burstStart)
+		if r, hasChanges := f.keys.takeChanges(f.networkBefore, f.latency); hasChanges {
 			f.send("recording", r)
 		}
 		if keys, ok := f.keys.current(); ok {
@@ -175,27 +176,32 @@ func (f *follower) report(ctx context.Context) {
 	}
 }
 
-// trace sends how the messages of the current burst have spread, if the burst has ended.
-func (f *follower) trace(ctx context.Context) {
+// trace sends how the messages of a burst have spread. start is the start of the burst, in Unix ns.
+func (f *follower) trace(ctx context.Context, messages []burstMessage, start int64) {
 	asking, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 
-	messages, start := f.burst.takeIfEnded(f.running, f.latency)
 	var all []observe.Traced
 	for _, m := range messages {
 		traced, err := observe.Trace(asking, f.network, m.id)
 		if err != nil {
 			continue // for example, all nodes that had the message have died
 		}
-		// The empty ID is the placeholder of newBurst, which stands for the latest message. That message may have been
-		// published after the page was opened, and may still be spreading. Skip it then: it gets a burst of its own.
-		isTooNew := m.id == "" && traced.AcceptedNS > f.surveyedAt.UnixNano()
-		if !isTooNew {
-			all = append(all, traced)
-		}
+		all = append(all, traced)
 	}
 
 	for _, ofOneTopic := range splitByTopic(all) {
 		f.send("recording", newReplay(f.record, f.nodes, ofOneTopic, start))
 	}
+}
+
+// networkBefore returns a recording of the network as it was at the first of some events, which are ordered by time.
+func (f *follower) networkBefore(events []observe.Event) recording.Recording {
+	var w witnesses
+	for _, e := range events {
+		w.reporting = append(w.reporting, e.Node)
+	}
+
+	past := newPastNetwork(f.record, f.nodes, events[0].TimeNS, w)
+	return past.recording()
 }

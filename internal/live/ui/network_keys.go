@@ -165,34 +165,41 @@ func (k *liveKey) holders() (values []valueHolders) {
 	return values
 }
 
-// takeChanges moves the unrecorded changes to a recording, once the changes have stopped. It reports whether there is
-// something to show. Only a value whose write is among these changes has an origin.
-func (l *liveKeys) takeChanges(r *recording.Recording, latency time.Duration) bool {
+// takeChanges returns a recording of the unrecorded changes, once the changes have stopped. It reports whether there is
+// something to show. Only a value whose write is among these changes has an origin. networkBefore returns the recording
+// to which the changes are added.
+func (l *liveKeys) takeChanges(networkBefore func([]observe.Event) recording.Recording, latency time.Duration) (
+	r recording.Recording, hasChanges bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
 	// A value needs three packets to get to the next node, so wait for more than three latencies.
 	quietTime := time.Second/2 + 4*latency
 	if l.firstChange.IsZero() || time.Since(l.lastChange) < quietTime {
-		return false
+		return r, false
 	}
 
 	l.firstChange = time.Time{}
-	held := make(recording.HeldValues)
 	var events []observe.Event
 	for _, k := range l.keys {
+		events = append(events, k.changes...)
+	}
+	if len(events) == 0 {
+		return r, false
+	}
+	slices.SortStableFunc(events, func(a, b observe.Event) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
+
+	r = networkBefore(events)
+	held := make(recording.HeldValues)
+	for _, k := range l.keys {
 		if len(k.changes) > 0 {
-			addEarlierValues(r, held, k)
-			events = append(events, k.changes...)
+			addEarlierValues(&r, held, k)
 			k.changes = nil
 		}
 	}
 
-	if len(events) == 0 {
-		return false
-	}
-	slices.SortStableFunc(events, func(a, b observe.Event) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
-	return addValueChanges(r, held, events, latency)
+	hasChanges = addValueChanges(&r, held, events, latency)
+	return r, hasChanges
 }
 
 // These stand for something that is missing in a recording.

@@ -26,10 +26,13 @@ func reportValue(l *liveKeys, node, from int, value string) {
 // recordKeys returns the recording of the changes in a network of three nodes.
 func recordKeys(t *testing.T, l *liveKeys) recording.Recording {
 	t.Helper()
-	r := recording.Recording{IDs: []int{1, 2, 3}}
-	require.False(t, l.takeChanges(&r, 0), "further changes may come")
+	network := func([]observe.Event) recording.Recording { return recording.Recording{IDs: []int{1, 2, 3}} }
+	_, hasChanges := l.takeChanges(network, 0)
+	require.False(t, hasChanges, "further changes may come")
+
 	time.Sleep(time.Second)
-	require.True(t, l.takeChanges(&r, 0))
+	r, hasChanges := l.takeChanges(network, 0)
+	require.True(t, hasChanges)
 	return r
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	pageSize     = 6   // the number of messages that a list shows at a time; network.css reserves their height
+	pageSize     = 6   // the number of messages that a list shows at a time
 	maxTextRunes = 500 // the length at which the text of a message is shortened
 )
 

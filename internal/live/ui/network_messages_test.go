@@ -100,17 +100,15 @@ func TestARemovedNodeStaysInTheReplay(t *testing.T) {
 	gossipCommand(t, o, "remove-node", "2")
 
 	listed := ask[messagePage](t, o, "/network/messages", pageRequest{}).Messages[0]
-	clicked := ask[replay](t, o, "/network/trace", listed.Source)
-	latest := listenFor[replay](t, o)("recording", func(replay) bool { return true })
-	for _, r := range []replay{clicked, latest} {
-		assert.Equal(t, []int{1, 2, 3, 4}, r.IDs)
-		assert.Equal(t, []int{0, 1}, r.Removed)
-		assert.Zero(t, r.Messages[0].Origin)
-		assert.Equal(t, []int{0, 1, 2, 3}, r.Deliveries.Node)
-		assert.Equal(t, []int{-1, 0, 1, 2}, r.Deliveries.From)
-		assert.Equal(t, listed.Source.messageKey, r.Traces[0].messageKey)
-		assert.Equal(t, []string{"Coverage", "2 of 2 nodes (100%)"}, r.Traces[0].Rows[0])
-	}
+	r := ask[replay](t, o, "/network/trace", listed.Source)
+	assert.Equal(t, []int{1, 2, 3, 4}, r.IDs)
+	assert.Equal(t, []int{0, 1}, r.Removed)
+	assert.Equal(t, []string{"removed", "removed"}, r.Fates)
+	assert.Zero(t, r.Messages[0].Origin)
+	assert.Equal(t, []int{0, 1, 2, 3}, r.Deliveries.Node)
+	assert.Equal(t, []int{-1, 0, 1, 2}, r.Deliveries.From)
+	assert.Equal(t, listed.Source.messageKey, r.Traces[0].messageKey)
+	assert.Equal(t, []string{"Coverage", "2 of 2 nodes (100%)"}, r.Traces[0].Rows[0])
 
 	listed.Source.TimeNS++
 	body, err := json.Marshal(listed.Source)

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"cmp"
 	"math"
 	"net/http"
 	"slices"
@@ -28,13 +27,22 @@ type traceSummary struct {
 	Rows [][]string `json:"rows"` // a label and a value in each
 }
 
-// newReplay returns the replay of messages that have the same topic. See addTraced for notBeforeNS.
+// newReplay returns the replay of messages that have the same topic, in the network as it was for them. rec and nodes
+// are the present of the network. See addTraced for notBeforeNS.
 func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.Traced, notBeforeNS int64) replay {
-	r := replay{Recording: restingNetwork(rec, withRemovedNodes(nodes, messages))}
+	startNS := max(notBeforeNS, entryNS(rec, messages))
+	past := newPastNetwork(rec, nodes, startNS, witnessesOf(messages))
+	for i := range messages {
+		m := &messages[i]
+		m.Live = slices.DeleteFunc(m.Live, func(node observe.Node) bool { return !past.canReport(node.ID) })
+		m.CountHonest(past.record.Byzantine())
+	}
+
+	r := replay{Recording: past.recording()}
 	setTopic(&r.Recording, messages[0].Topic, rec)
-	addTraced(&r.Recording, messages, max(notBeforeNS, entryNS(rec, messages)), rec.LongestLatency())
+	addTraced(&r.Recording, messages, startNS, rec.LongestLatency())
 	if len(r.Removed) > 0 {
-		r.AddNotes("a removed node reports no copies, so the figures leave it out, and its times are estimates")
+		r.AddNotes("a dashed node no longer reports its copies, so the figures leave it out, and its times are estimates")
 	}
 
 	for _, m := range messages { // addTraced has sorted them
@@ -42,32 +50,23 @@ func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.
 		r.Traces = append(r.Traces, traceSummary{
 			messageKey: messageKey{m.Origin, timeNS},
 			Text:       shownText(m.Text),
-			Rows:       m.SummaryTable(textPage(rec)).Rows(),
+			Rows:       m.BriefTable(textPage(rec)).Rows(),
 		})
 	}
 	return r
 }
 
-// withRemovedNodes returns the nodes of a network, and the removed nodes that are on a path of a message. The result is
-// ascending by ID.
-func withRemovedNodes(nodes []cluster.NodeInfo, messages []observe.Traced) []cluster.NodeInfo {
-	isListed := make(map[int]bool)
-	for _, node := range nodes {
-		isListed[node.ID] = true
-	}
-
-	all := slices.Clone(nodes)
+// witnessesOf returns the nodes that have taken part in spreading some messages.
+func witnessesOf(messages []observe.Traced) (w witnesses) {
 	for _, m := range messages {
-		for _, id := range m.NodesOnPaths() {
-			if !isListed[id] {
-				isListed[id] = true
-				all = append(all, cluster.NodeInfo{ID: id, State: nodeRemoved})
+		w.onPaths = append(w.onPaths, m.NodesOnPaths()...)
+		for _, node := range m.Live {
+			if len(node.Arrivals) > 0 {
+				w.reporting = append(w.reporting, node.ID)
 			}
 		}
 	}
-
-	slices.SortFunc(all, func(a, b cluster.NodeInfo) int { return cmp.Compare(a.ID, b.ID) })
-	return all
+	return w
 }
 
 // entryNS returns a time just before the first of some messages entered the network, in Unix ns.
@@ -83,7 +82,7 @@ func entryNS(rec record.Network, messages []observe.Traced) int64 {
 	return first - int64(time.Millisecond) // leaves time to show the first packet arriving
 }
 
-// traceMessage replies with the replay of a message from a list.
+// traceMessage replies with the replay of a message from a list. The replay has only the first spread of the message.
 func (o Options) traceMessage(r *http.Request) (replay, error) {
 	var source messageSource
 	if err := readRequest(r, &source, `"origin", "time_ns" and "holder"`); err != nil {
@@ -109,5 +108,12 @@ func (o Options) traceMessage(r *http.Request) (replay, error) {
 	if err != nil {
 		return replay{}, problem.AsUsage(err)
 	}
-	return newReplay(network.RecordWith(nodes), nodes, []observe.Traced{traced}, 0), nil
+
+	rec := network.RecordWith(nodes)
+	sentNS := entryNS(rec, []observe.Traced{traced})
+	catchUpNote := dropArrivalsFrom(&traced, catchUpStart(traced, nodes, sentNS, longestWait(rec)))
+
+	shown := newReplay(rec, nodes, []observe.Traced{traced}, 0)
+	shown.AddNotes(catchUpNote)
+	return shown, nil
 }

@@ -11,7 +11,7 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// nodeRemoved is the state of a node that the network no longer has. Only replays have such nodes.
+// nodeRemoved is the state of a node that can no longer report its events. Only a pastNetwork has such nodes.
 const nodeRemoved cluster.NodeStatus = "removed"
 
 // restingNetwork returns a recording of the network without messages. The nodes and links that are down are shown
@@ -40,7 +40,9 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 		}
 		if node.State == nodeRemoved {
 			r.Removed = append(r.Removed, i)
-			continue
+		}
+		if node.State == cluster.NodeStalled && rec.InFault(fault.Pause, node.ID) {
+			r.Pauses = append(r.Pauses, recording.Pause{Nodes: []int{i}})
 		}
 		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
 			r.Byzantine = append(r.Byzantine, i)
@@ -49,6 +51,9 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 
 		for _, peer := range rec.Peers(node.ID) {
 			peerIndex := slices.Index(r.IDs, peer.ID)
+			if peerIndex < 0 {
+				continue // the peer was added after the time of a replay
+			}
 			if peerIndex > i { // add each edge only once
 				r.Edges = append(r.Edges, i, peerIndex)
 			}
@@ -78,17 +83,8 @@ func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 	r.Divide(0, active)
 }
 
-// addMemberViews adds the current peers and opinions of the running nodes, at time 0. It leaves out the opinions about
-// removed nodes, which a replay has only for their paths.
+// addMemberViews adds the peers and the opinions of the running nodes, at time 0.
 func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
-	isRemoved := make(map[int]bool)
-	for _, node := range nodes {
-		isRemoved[node.ID] = node.State == nodeRemoved
-	}
-	existing := func(ids []int) []int {
-		return slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return isRemoved[id] })
-	}
-
 	for i, node := range nodes {
 		if node.Members == nil {
 			continue
@@ -96,8 +92,8 @@ func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
 		if !m.AllArePeers {
 			m.Add(i, 0, recording.NewPeers, node.Peers...)
 		}
-		m.Add(i, 0, gossip.Suspect.String(), existing(node.Members.Suspect)...)
-		m.Add(i, 0, gossip.Dead.String(), existing(node.Members.Dead)...)
-		m.Add(i, 0, gossip.Left.String(), existing(node.Members.Left)...)
+		m.Add(i, 0, gossip.Suspect.String(), node.Members.Suspect...)
+		m.Add(i, 0, gossip.Dead.String(), node.Members.Dead...)
+		m.Add(i, 0, gossip.Left.String(), node.Members.Left...)
 	}
 }

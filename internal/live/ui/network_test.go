@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -144,9 +143,7 @@ func TestTheRunningNetworkIsSeenAndCommanded(t *testing.T) {
 	assert.Negative(t, late.Messages[0].At)
 	at := late.Deliveries.At
 	assert.Equal(t, []bool{true, false}, []bool{at[0] == 0, at[len(at)-1] == 0}, "only the last ones are new")
-	again := listen(t, o)("recording", whatever)
-	assert.Equal(t, []recording.Message{{Text: "for all", Origin: 0, At: 0}}, again.Messages,
-		"what came before the page")
+	assert.Equal(t, -1, late.Deliveries.From[1], "an earlier copy is not shown on a link of the present")
 
 	reply = post(t, o, "/do", `["remove-node", "99"]`)
 	assert.Equal(t, http.StatusBadRequest, reply.Code)
@@ -165,20 +162,6 @@ func TestThePageGetsCommandsForItsOwnNetwork(t *testing.T) {
 	} {
 		assert.Contains(t, post(t, o, route, request).Body.String(), want, route)
 	}
-}
-
-func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
-	o := realProgram(t)
-	gossipCommand(t, o, "start-network", "-n", "4", "--ports-origin", "0")
-	t.Cleanup(func() { gossipCommand(t, o, "stop-network") })
-	network, err := o.StateDir.Open(o.Network)
-	require.NoError(t, err)
-	var sent []string
-	f := newFollower(network, func(kind string, _ any) { sent = append(sent, kind) }, nil)
-	require.NoError(t, f.survey(t.Context()))
-	gossipCommand(t, o, "send-message", "1", "new")
-	f.trace(t.Context())
-	assert.Equal(t, []string{"state", "load"}, sent)
 }
 
 func TestARunInRealProcesses(t *testing.T) {
@@ -219,9 +202,7 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 
 func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBurst()
-		latest, _ := b.takeIfEnded(2, 0)
-		assert.Equal(t, []burstMessage{{nodes: math.MaxInt}}, latest, "what came before the page")
+		var b burst
 		settled := func(latency time.Duration) int {
 			messages, _ := b.takeIfEnded(2, latency)
 			return len(messages)
@@ -257,7 +238,7 @@ func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 func TestABurstStartsWithItsEarliestDelivery(t *testing.T) {
 	const accepted = int64(time.Hour)
 	id := fmt.Sprintf("m_%d", accepted)
-	b := newBurst()
+	var b burst
 	for _, e := range []wire.Event{
 		{Node: 2, From: 1, ID: id, TimeNS: accepted + int64(5*time.Millisecond)},
 		{Node: 1, ID: id, TimeNS: accepted},

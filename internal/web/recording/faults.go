@@ -34,8 +34,8 @@ type simulatedFault struct {
 	Cut   []int  `json:"cut,omitempty"`   // the cut links, as a flat list: sender, receiver, sender, receiver, ...
 }
 
-// pause is a period in which nodes are suspended. If a node crashes, the pause ends early for that node.
-type pause struct {
+// Pause is a period in which nodes are suspended. If a node crashes, the pause ends early for that node.
+type Pause struct {
 	Nodes []int  `json:"nodes"`
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"` // nil if it does not end
@@ -70,8 +70,8 @@ func (f *faultInspector) addTo(r *Recording) {
 			}
 		}
 
-		if span.Kind == fault.Pause && r.Members != nil {
-			r.Members.Pauses = append(r.Members.Pauses, pause{Nodes: added.Nodes, From: added.From, To: added.To})
+		if span.Kind == fault.Pause {
+			r.Pauses = append(r.Pauses, Pause{Nodes: added.Nodes, From: added.From, To: added.To})
 		}
 
 		if len(r.Faults) == maxFaults { // the loop goes on, because the pauses have no limit
@@ -82,6 +82,10 @@ func (f *faultInspector) addTo(r *Recording) {
 			cutLinks += len(added.Cut) / 2 // two nodes for each link
 		}
 		r.Faults = append(r.Faults, added)
+	}
+
+	if r.Members != nil {
+		r.Members.Pauses = r.Pauses
 	}
 }
 

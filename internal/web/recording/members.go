@@ -30,7 +30,7 @@ type Members struct {
 	By     []int      `json:"by,omitempty"`
 	Probes *probeLog  `json:"probes,omitempty"` // nil unless the membership declares probes
 	Phi    *phiLevels `json:"phi,omitempty"`    // nil unless an accrual detector was simulated
-	Pauses []pause    `json:"pauses,omitempty"` // set only by Simulate
+	Pauses []Pause    `json:"pauses,omitempty"` // repeats Recording.Pauses, for earlier clients
 
 	size     int // the total number of values in Node, At, What and Others
 	detector gossip.Detector

@@ -14,7 +14,7 @@ func TestPhiCrossesTheThresholdBeforeTheDeclarations(t *testing.T) {
 		"param=phi_threshold=5&fault=crash 3 at 1s&fault=pause 6 at 30s for 40s&until=70s"))
 	require.NoError(t, err)
 	m, phi := r.Members, r.Members.Phi
-	assert.Equal(t, []pause{{Nodes: []int{5}, From: 30e6, To: new(int64(70e6))}}, m.Pauses)
+	assert.Equal(t, []Pause{{Nodes: []int{5}, From: 30e6, To: new(int64(70e6))}}, m.Pauses)
 	assert.Nil(t, m.Probes)
 	assert.EqualValues(t, 5, phi.Threshold)
 	assert.EqualValues(t, 200_000, phi.Interval, "70 s have too many tenths of a second")

@@ -37,6 +37,7 @@ type Recording struct {
 	Partitions []Partition `json:"partitions,omitempty"` // the partitions do not overlap in time
 
 	Faults []simulatedFault `json:"fault_spans,omitempty"` // set only by Simulate
+	Pauses []Pause          `json:"pauses,omitempty"`      // set by Simulate, and for a running network
 
 	Observed []finalMetric `json:"observed,omitempty"` // set only by Simulate
 	Curves   []curve       `json:"curves,omitempty"`   // set only by Simulate
@@ -47,8 +48,10 @@ type Recording struct {
 
 	// Newcomers lists the nodes that are absent at the start. In Changes, they are down until they join.
 	Newcomers []int `json:"newcomers,omitempty"`
-	// Removed lists the nodes on the paths of messages that a running network no longer has. In Changes, they are down.
+	// Removed lists the nodes of a running network that can no longer report their events. In Changes, they are down.
 	Removed []int `json:"removed,omitempty"`
+	// Fates says for each of Removed what has happened to it since, such as "removed", "crashed" or "restarted".
+	Fates []string `json:"fates,omitempty"`
 
 	// Members is nil for a static network. With a membership, Edges serves only to place the nodes.
 	Members *Members `json:"members,omitempty"`

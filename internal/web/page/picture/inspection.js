@@ -1,6 +1,6 @@
 // @ts-check
 // What only the picture of a running network has: the links to the peers of the selected node, the path that the user
-// points at, and the nodes on paths that the network no longer has.
+// points at, and the nodes that can no longer report their events.
 import { themes } from '../base/colors.js';
 import { range } from '../run/recording.js';
 import { placeOnLink } from './curves.js';
@@ -48,7 +48,7 @@ export function paintPeerLinks(c, view) {
  */
 export function paintFormerNodes(c, view) {
   const { recording, recording: { removed, lostAt, packets, deliveries: { node, from, at } } } = view;
-  if (!recording.traces) {
+  if (!recording.traces && removed.length === 0) {
     return;
   }
 

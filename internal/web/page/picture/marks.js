@@ -127,7 +127,7 @@ function placeLabel({ x, y, radius, names, width, height, reserved, chosen }, lo
 }
 
 /**
- * paintMarks marks paused nodes, those with an unknown sender, and at the end those that lack the value.
+ * paintMarks marks the nodes with an unknown sender, and at the end those that lack the value.
  * @param {CanvasRenderingContext2D | import('../base/svg.js').SVGContext} c
  * @param {JudgedView} view
  * @returns {void}
@@ -143,6 +143,4 @@ export function paintMarks(c, view) {
     theme.unknown, 1.18);
   c.setLineDash([]);
   ring(time < recording.end ? [] : [...recording.reasons.keys()], theme.missing, 0.94);
-  fill(c, theme.paused, () => recording.paused(time).forEach((i) => [0.9, 1.2].forEach((right) =>
-    c.rect(x[i] + radius * right, y[i] - radius * 1.3, radius * 0.18, radius * 0.6))));
 }

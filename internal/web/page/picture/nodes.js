@@ -93,6 +93,17 @@ export function paintWaitingNodes(c, view) {
 }
 
 /**
+ * paintPauses puts two bars beside each paused node.
+ * @param {Context} c
+ * @param {View} view
+ * @returns {void}
+ */
+export function paintPauses(c, { x, y, radius, theme, recording, time }) {
+  fill(c, themes[theme].paused, () => recording.paused(time).forEach((i) => [1.1, 1.42].forEach((right) =>
+    c.rect(x[i] + radius * right, y[i] - radius * 1.45, radius * 0.2, radius * 0.65))));
+}
+
+/**
  * paintCrashedNodes paints crosses, which leave their middles free for the numbers if those are shown.
  * @param {Context} c
  * @param {View} view

@@ -48,10 +48,8 @@ export function paintOpinions(c, view) {
     paintDots(c, view, accusers);
   }
   if (detection) {
-    const paused = detection.paused(view.time);
-    const failed = [...view.recording.crashed(view.time), ...paused];
+    const failed = [...view.recording.crashed(view.time), ...view.recording.paused(view.time)];
     const few = failed.length <= maxLocators ? failed : [];
-    paintPauses(c, view, paused);
     detection.phi.forEach((_, node) => paintPhi(c, view, node, node === view.chosen || few.includes(node)));
     paintLocators(c, view, few);
   }
@@ -148,17 +146,6 @@ class DotLayer {
     [this.#key, this.#drawn] = [key, wanted];
     c.drawImage(this.canvas, 0, 0, view.width, view.height);
   }
-}
-
-/**
- * @param {Context} c
- * @param {View} view
- * @param {number[]} nodes that are paused
- * @returns {void}
- */
-function paintPauses(c, { x, y, radius, theme }, nodes) {
-  fill(c, themes[theme].paused, () => nodes.forEach((i) => [1.1, 1.42].forEach((right) =>
-    c.rect(x[i] + radius * right, y[i] - radius * 1.45, radius * 0.2, radius * 0.65))));
 }
 
 /**

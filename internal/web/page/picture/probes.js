@@ -229,7 +229,7 @@ function curve({ x, y, radius, camera }, from, to, gap) {
  */
 export function memberLegend(recordings, theme) {
   const { probe, answer, indirect, unanswered } = probeColors[theme];
-  const { suspect, dead, paused } = themes[theme];
+  const { suspect, dead } = themes[theme];
   const shown = recordings.filter(({ showsDetection }) => showsDetection).map(({ detection }) => detection);
   const hasProbe = (/** @type {(each: Probe) => unknown} */ test) => shown.some(({ probes }) => probes.some(test));
   const isThinned = recordings.some(({ members }) => members?.probes?.total > members?.probes?.list.length);
@@ -246,7 +246,6 @@ export function memberLegend(recordings, theme) {
     [hasProbe(({ request }) => request), 'arrow', indirect, 'indirect probe'],
     [Boolean(told), 'arrow', told && stateColor(told.state, theme), 'membership update'],
     [shown.some(({ phi }) => phi.size > 0), 'arc', phiColors[theme], 'phi, full at the threshold'],
-    [shown.some(({ recording }) => recording.members.pauses.length > 0), 'bars', paused, 'paused'],
     [maySuspect, 'dashed-ring', suspect, 'suspected'],
     [withMembers.length > 0, 'ring', dead, 'declared dead'],
     [hasBadges && maySuspect, 'small-dot', suspect, 'suspects a node'],

@@ -59,7 +59,8 @@ export function selectMarks(recording, { isDetailed, isByArrival, lessonText }) 
  * @returns {boolean} whether each node of a static network is a peer of all others, and these are more than a few
  */
 export function isComplete({ n, removed, edges, members, kind }) {
-  const nodes = n - removed.length;
+  const linked = new Set(edges);
+  const nodes = n - removed.filter((node) => !linked.has(node)).length; // a node that has crashed since keeps its links
   const pairs = nodes * (nodes - 1) / 2;
   const lacksEdges = edges.length === 0; // a recording leaves out the edges of a very large graph
   return !members && pairs > maxCompleteLinks && (lacksEdges ? kind === 'full' : edges.length / 2 === pairs);

@@ -12,7 +12,7 @@ import { paintFormerNodes, paintPeerLinks, paintPointedPath } from './inspection
 import { paintNames, placeNames } from './labels.js';
 import { paintBrokenLinks, paintLinks, paintOwnLinks, paintPath, paintTree } from './links.js';
 import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
-import { paintArrivals, paintEstimates, paintHalos, paintSpreaders, paintWaitingNodes } from './nodes.js';
+import { paintArrivals, paintEstimates, paintHalos, paintPauses, paintSpreaders, paintWaitingNodes } from './nodes.js';
 import { paintOpinions, paintSuspicions } from './opinions.js';
 import { overlayVersion, paintFocusedLinks, paintRepairs } from './overlay.js';
 import { paintPackets, visiblePackets } from './packets.js';
@@ -273,6 +273,7 @@ export class View {
     paintPath(c, this);
     paintPointedPath(c, this);
     paintRings(c, this);
+    paintPauses(c, this);
     if (judged) { // the path and the ring of the selected node would hide these
       paintDrops(c, this);
       paintMarks(c, this);

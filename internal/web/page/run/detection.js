@@ -81,16 +81,6 @@ export class Detection {
 
   /**
    * @param {number} t
-   * @returns {number[]} the nodes that are paused; a crash ends a pause
-   */
-  paused(t) {
-    const { recording } = this;
-    return recording.members.pauses.filter(({ from, to = Infinity }) => from <= t && t < to)
-      .flatMap(({ nodes, from }) => nodes.filter((node) => recording.nextCrash(node, from) > t));
-  }
-
-  /**
-   * @param {number} t
    * @returns {number} how many nodes are neither crashed nor absent
    */
   live(t) {

@@ -16,6 +16,8 @@ export class JudgedRecording extends Recording {
     this.ids = data.judged.nodes; // the page shows the program's names in place of the IDs
     const { judged, deliveries: { node, at } } = this;
     this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing]));
+    this.pauses = judged.faults.filter(({ paused }) => paused.length > 0)
+      .map(({ paused, from, until }) => ({ nodes: paused, from, to: until }));
     this.dropTimes = judged.drops.map((drop) => drop.at);
     this.firstUnknown = at[judged.sources.findIndex((source) => source.unknown)] ?? Infinity;
     const flights = this.#flightsToWatch(typical);
@@ -88,15 +90,6 @@ export class JudgedRecording extends Recording {
    */
   dropsUntil(t) {
     return this.judged.drops.slice(0, countUntil(this.dropTimes, t));
-  }
-
-  /**
-   * @param {number} t
-   * @returns {number[]} the nodes that are paused; a crash ends a pause
-   */
-  paused(t) {
-    return this.judged.faults.filter(({ from, until }) => from <= t && t < until)
-      .flatMap(({ paused, from }) => paused.filter((node) => this.nextCrash(node, from) > t));
   }
 }
 

@@ -25,8 +25,6 @@ export class Members {
   probes;
   /** @type {{threshold: number, interval: number, series: import('./detection.js').PhiSeries[]} | undefined} */
   phi;
-  /** @type {{nodes: number[], from: number, to?: number}[]} */
-  pauses = [];
   only_views = false; // see members.go
   showsAllViews = false; // they are drawn like standing links, because the overlay is the subject of the run
   showsLinks = true; // unless they would only be mistaken for probes

@@ -34,12 +34,12 @@ const faultLabels = { // of the beginning and of the end
  * @returns {FaultSpan[]} one that never ends lasts until Infinity
  */
 export function faultSpans(recording) {
-  const { outages, absences, members, judged, partitions } = /** @type {AnyRecording} */ (recording);
+  const { outages, absences, pauses, judged, partitions } = /** @type {AnyRecording} */ (recording);
   const spanOf = (kind) => ({ from, to = Infinity }) => ({ kind, from, to });
   /** @type {FaultSpan[]} */
   const declared = judged?.faults.map(({ text, from, until }) =>
     ({ kind: text.match(/^(partition|pause)\b/)?.[0] ?? 'other', from, to: until })) ??
-    [...partitions?.map(spanOf('partition')) ?? [], ...members?.pauses.map(spanOf('pause')) ?? []];
+    [...partitions?.map(spanOf('partition')) ?? [], ...pauses.map(spanOf('pause'))];
   const spans = new Map(declared.map((span) => [`${span.kind} ${span.from} ${span.to}`, span]));
   const crashes = outages.filter(({ peer }) => peer < 0);
   // Links also go down because of the other faults.

@@ -12,6 +12,7 @@ import { States } from './states.js';
 
 const maxFlying = 2000; // packets in the picture
 const maxWait = 3; // how many times as long as the spread a run plays, to show its nodes stop and its packets land
+const gapFactor = 4; // a delivery that takes so many times as long as the one before it is late
 
 // What packets meant to their receivers. Control packets carry no message.
 export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
@@ -42,8 +43,12 @@ export class Recording {
   fault_spans;
   /** @type {number[]} the nodes that are absent at the start */
   newcomers = [];
-  /** @type {number[]} the nodes on paths that a running network no longer has; they are absent all the time */
+  /** @type {number[]} the nodes of a running network that can no longer report; they are absent all the time */
   removed = [];
+  /** @type {string[]} what has happened since to each of the removed nodes, such as "crashed" */
+  fates = [];
+  /** @type {{nodes: number[], from: number, to?: number}[]} */
+  pauses = [];
   /** @type {import('./findings.js').Findings} empty without a membership, and for real processes */
   findings = {};
   /** @type {number | undefined} the end of the playback without all details */
@@ -195,11 +200,10 @@ export class Recording {
     return replacedAt;
   }
 
-  // late returns how long the deliveries took at most, without the last 2 % if these are far behind: one late node
-  // would make all others alike.
+  /** @returns {number} how long the deliveries took, without a few late ones, which would make all others alike */
   get late() {
     const { at, message } = this.deliveries;
-    const delays = at.map((time, i) => time - this.messages[message[i]].at).sort(ascending);
+    const delays = withoutStragglers(at.map((time, i) => time - this.messages[message[i]].at).sort(ascending));
     const usual = delays[Math.floor(delays.length * 0.98)];
     return (delays.at(-1) < 1.25 * usual ? delays.at(-1) : usual) || 1;
   }
@@ -273,6 +277,15 @@ export class Recording {
       .map(({ node }) => node);
   }
 
+  /**
+   * @param {number} t
+   * @returns {number[]} the nodes that are paused; a crash ends a pause
+   */
+  paused(t) {
+    return this.pauses.filter(({ from, to = Infinity }) => from <= t && t < to)
+      .flatMap(({ nodes, from }) => nodes.filter((node) => this.nextCrash(node, from) > t));
+  }
+
   // brokenLinks lists both ends of each, and whether it is broken only from the first to the second.
   brokenLinks(t) {
     return this.#outagesAt(t).filter((outage) => !isOfNode(outage))
@@ -290,6 +303,17 @@ export function range(begin, end) {
 }
 
 const isOfNode = (outage) => outage.peer < 0;
+
+/**
+ * @param {number[]} delays ascending
+ * @returns {number[]} those before the first large gap in their last quarter
+ */
+function withoutStragglers(delays) {
+  const isAfterGap = (/** @type {number} */ delay, /** @type {number} */ i) =>
+    i >= 0.75 * delays.length && delays[i - 1] > 0 && delay > gapFactor * delays[i - 1];
+  const first = delays.findIndex(isAfterGap);
+  return first < 0 ? delays : delays.slice(0, first);
+}
 
 function withoutNulls(lists) {
   return Object.fromEntries(Object.entries(lists).map(([name, list]) => [name, list ?? []]));

@@ -31,7 +31,7 @@ export function memberHeadline({ recording }, t) {
   const isProbing = t >= detection.probing?.steps[0].at && t < detection.probing.end;
   // The final coverage stays for a moment.
   const hasSpread = () => t > spreadEnd && t >= pace.after(spreadEnd, 1);
-  const paused = detection.paused(t);
+  const paused = recording.paused(t);
   const hasFailure = hasBegun || isProbing || paused.length > 0 && detection.lead;
   if (messages.length > 0 && !(hasSpread() && hasFailure)) {
     return undefined;
@@ -128,7 +128,7 @@ function describeOne({ ids, members, detection }, node, t) {
   const count = dead + left || suspect;
   const observers = detection.observers(node, t);
   const isDown = detection.isDown(node, t);
-  const condition = detection.paused(t).includes(node) ? 'paused' : 'alive';
+  const condition = detection.recording.paused(t).includes(node) ? 'paused' : 'alive';
   if (count === 0) {
     const phi = detection.phiAt(node, 'highest', t);
     const fault = `Node${space}${ids[node]} ${isDown ? 'has crashed' : `is ${condition}`}`;

@@ -183,7 +183,7 @@ function messageList(sides, theme) {
  * @returns {Entry[]}
  */
 function nodeEntries(sides, theme) {
-  const { waitingOutline, fault, glow } = themes[theme];
+  const { waitingOutline, fault, glow, paused } = themes[theme];
   /** @type {Entry[]} */
   const entries = [];
   if (sides.some(({ recording }) => recording.messages.length > 0)) {
@@ -198,8 +198,14 @@ function nodeEntries(sides, theme) {
   if (sides.some(({ recording }) => recording.crashes.size > 0)) {
     entries.push({ shape: 'cross', color: fault, label: 'crashed' });
   }
-  if (sides.some(({ recording }) => recording.removed.length > 0)) {
-    entries.push({ shape: 'dashed-ring', color: waitingOutline, label: 'removed since' });
+  if (sides.some(({ recording }) => recording.pauses.length > 0)) {
+    entries.push({ shape: 'bars', color: paused, label: 'paused' });
+  }
+
+  const fates = new Set(sides.flatMap(({ recording }) => recording.fates));
+  if (fates.size > 0) {
+    const label = `${new Intl.ListFormat('en', { type: 'disjunction' }).format(fates)} since`;
+    entries.push({ shape: 'dashed-ring', color: waitingOutline, label });
   }
   return entries;
 }
@@ -210,14 +216,13 @@ function nodeEntries(sides, theme) {
  * @returns {Entry[]} the marks of marks.js that the run has
  */
 function judgedEntries({ data: { judged } }, theme) {
-  const { lost, missing, unknown, paused } = themes[theme];
+  const { lost, missing, unknown } = themes[theme];
   /** @type {[boolean, Entry][]} */
   const marks = !judged ? [] : [
     [judged.drops.length > 0, { shape: 'slashed-ring', color: lost, label: 'lost packet' }],
     [judged.missing.length > 0, { shape: 'ring', color: missing, label: 'lacks the value at the end' }],
     [judged.sources.some((source) => source.unknown),
       { shape: 'dashed-ring', color: unknown, label: 'sender unknown' }],
-    [judged.faults.some((fault) => fault.paused.length > 0), { shape: 'bars', color: paused, label: 'paused' }],
   ];
   return marks.filter(([isUsed]) => isUsed).map(([, entry]) => entry);
 }

@@ -33,7 +33,7 @@ function describeDelivery(side, node) {
   const recording = /** @type {import('../run/recording.js').Recording} */ (side.recording);
   const last = recording.deliveryOf(node, -1, t);
   if (recording.removed.includes(node)) {
-    return 'removed from the network';
+    return `${recording.fates[recording.removed.indexOf(node)]} since, so its times are estimates`;
   }
   if (recording.down(t).includes(node)) {
     return recording.crashed(t).includes(node) ? 'crashed' : 'not joined yet';
@@ -42,16 +42,21 @@ function describeDelivery(side, node) {
     const estimate = recording.estimates.at(t)[node];
     return estimate === null ? 'has no estimate' : `estimates ${shortNumber(estimate)}`;
   }
+  if (last < 0 && recording.paused(t).includes(node)) {
+    return 'paused';
+  }
   if (last < 0) {
     return messages.length === 0 ? 'live' : t < recording.end ? 'not reached yet' : 'not reached';
   }
   const message = deliveries.message[last];
   const name = messages.length > 1 ? messages[message].text : 'the message';
-  if (messages[message].key && deliveries.from[last] < 0 && messages[message].origin !== node) {
-    return `holds ${messages[message].text}`;
+  if (deliveries.from[last] < 0 && messages[message].origin !== node) {
+    return `holds ${messages[message].key ? messages[message].text : name}`;
   }
+
   const path = recording.path(node, t, message).map((index) => side.data.names?.[index] || recording.ids[index]);
-  const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
+  const hops = `after ${amount(path.length - 1, 'hop')}`;
+  const way = side.data.traces ? hops : `${hops}: ${path.join(' ➜ ')}`; // the live view lists the paths of a node
   const time = side.time(deliveries.at[last]);
   const parts = deliveries.routes?.[last]?.parts;
   if (parts > 1) {

@@ -182,7 +182,7 @@ export class Figures {
 function phiSubject(sides) {
   const detections = sides.map(({ recording }) => recording.detection).filter((each) => each?.phi.size > 0);
   const failing = detections.map(({ lead, recording }) =>
-    lead?.node ?? recording.crashes.keys().next().value ?? recording.members.pauses[0]?.nodes[0]);
+    lead?.node ?? recording.crashes.keys().next().value ?? recording.pauses[0]?.nodes[0]);
   const candidates = [sides[0].view.chosen, ...failing, ...detections.map(({ phi }) => phi.keys().next().value)];
   return candidates.find((node) => detections.some(({ phi }) => phi.has(node))) ?? -1;
 }

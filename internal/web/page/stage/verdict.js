@@ -134,7 +134,7 @@ function describeArrival(side, node) {
   if (from[i] < 0) {
     return `origin: a client gave it the value at ${side.time(at[i])}${loss}`;
   }
-  const path = recording.path(node, t).map((index) => recording.ids[index]).join(' → ');
-  const way = hop[i] < 0 ? `, hop count unknown: ? → ${path}` : ` after ${amount(hop[i], 'hop')}: ${path}`;
+  const path = recording.path(node, t).map((index) => recording.ids[index]).join(' ➜ ');
+  const way = hop[i] < 0 ? `, hop count unknown: ? ➜ ${path}` : ` after ${amount(hop[i], 'hop')}: ${path}`;
   return `got the value at ${side.time(at[i])} from ${nodeText(recording, from[i])}${way}${loss}`;
 }

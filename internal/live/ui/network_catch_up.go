@@ -1,0 +1,94 @@
+package ui
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/live/observe"
+	"gossip/internal/plugin/catalog"
+)
+
+// noCatchUp stands for the start of a catch-up that did not happen.
+const noCatchUp = time.Duration(math.MaxInt64)
+
+// catchUpStart returns when nodes began to catch up on a message after its first spread, counted from its acceptance.
+// A catch-up begins after a long silence, as when a partition heals, or when only processes that are younger than the
+// message still get it. longestWait is the longest silence that the protocol and the links explain.
+func catchUpStart(m observe.Traced, nodes []cluster.NodeInfo, sentNS int64, longestWait time.Duration) time.Duration {
+	startedNS := make(map[int]int64)
+	for _, node := range nodes {
+		startedNS[node.ID] = node.Status.StartedNS
+	}
+
+	type arrival struct {
+		at        time.Duration
+		isAtYoung bool // the process that got the copy was started after the message was sent
+	}
+	var arrivals []arrival
+	var deliveriesAtOld []time.Duration
+	for _, node := range m.Live {
+		for i, a := range node.Arrivals {
+			// A durable node also reports the arrivals at its earlier processes.
+			started := startedNS[node.ID]
+			isAtYoung := sentNS < started && started <= m.AcceptedNS+int64(a.At)
+			arrivals = append(arrivals, arrival{a.At, isAtYoung})
+			if i == 0 && !isAtYoung {
+				deliveriesAtOld = append(deliveriesAtOld, a.At)
+			}
+		}
+	}
+	if len(deliveriesAtOld) == 0 { // no process remains that saw the first spread
+		return noCatchUp
+	}
+
+	const silenceFactor = 10 // a long silence takes this many times as long as the spread before it
+	lastAtOld := slices.Max(deliveriesAtOld)
+	slices.SortFunc(arrivals, func(a, b arrival) int { return cmp.Compare(a.at, b.at) })
+	for i, next := range arrivals[1:] {
+		spread := arrivals[i].at - arrivals[0].at
+		silence := next.at - arrivals[i].at
+		followsLongSilence := silence > max(longestWait, silenceFactor*spread)
+		isOnlyForYoung := next.isAtYoung && next.at > lastAtOld
+		if followsLongSilence || isOnlyForYoung {
+			return next.at
+		}
+	}
+	return noCatchUp
+}
+
+// longestWait returns how long a message that is still spreading may arrive nowhere.
+func longestWait(rec record.Network) time.Duration {
+	const cycles = 3 // a protocol that chooses its peers at random may miss in a cycle
+
+	wait := longestPause(rec.LongestLatency(), false)
+	if protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params); err == nil {
+		interval, _ := protocol.Interval()
+		wait += cycles * interval
+	}
+	return wait
+}
+
+// dropArrivalsFrom removes the arrivals of a message from a time on. It returns a note on the nodes that then lack the
+// message, or "" if there are none.
+func dropArrivalsFrom(m *observe.Traced, from time.Duration) (note string) {
+	var late []int
+	for i := range m.Live {
+		node := &m.Live[i]
+		if len(node.Arrivals) > 0 && node.Arrivals[0].At >= from {
+			late = append(late, node.ID)
+		}
+		node.Arrivals = slices.DeleteFunc(node.Arrivals, func(a observe.Arrival) bool { return a.At >= from })
+	}
+
+	if len(late) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s caught up after %s or more; the replay and its figures end before that, unlike gossip trace",
+		text.Nodes(late), text.ShortTime(from))
+}

@@ -1,0 +1,97 @@
+package ui
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/wire"
+	"gossip/internal/live/observe"
+	"gossip/internal/model/fault"
+	"gossip/internal/web/recording"
+)
+
+func TestThePastHasOnlyTheEarlierFaultsAndNodes(t *testing.T) {
+	const before, sent, after = 1, 2, 3
+	since := func(ns int64, kind fault.ChangeKind, id int) record.Fault {
+		return record.Fault{SinceNS: ns, Change: fault.Change{Kind: kind, Nodes: []int{id}, Groups: [][]int{{id}}}}
+	}
+	rec := record.Network{StartNodes: 9, Faults: []record.Fault{
+		since(before, fault.Down, 2), since(after, fault.Down, 3),
+		since(before, fault.Pause, 4), since(after, fault.Pause, 5),
+		since(before, fault.Split, 2), since(after, fault.Split, 1),
+	}}
+	nodes := []cluster.NodeInfo{
+		{ID: 1, State: cluster.NodeRunning},
+		{ID: 2, State: cluster.NodeDead},
+		{ID: 3, State: cluster.NodeDead},
+		{ID: 4, State: cluster.NodeStalled},
+		{ID: 5, State: cluster.NodeStalled},
+		{ID: 6, State: cluster.NodeDead}, // killed by the user
+		{ID: 7, State: cluster.NodeRunning, Status: wire.Status{StartedNS: after}},
+		{ID: 9, State: cluster.NodeRunning, Status: wire.Status{StartedNS: after}}, // durable
+		{ID: 10, State: cluster.NodeRunning, Status: wire.Status{StartedNS: after}},
+	}
+
+	past := newPastNetwork(rec, nodes, sent, witnesses{reporting: []int{1, 9}, onPaths: []int{1, 6, 8, 9}})
+	r := past.recording()
+	assert.Equal(t, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}, r.IDs)
+	assert.Equal(t, []int{2, 4, 5, 6, 7}, r.Removed)
+	assert.Equal(t, []string{"crashed", "paused", "crashed", "restarted", "removed"}, r.Fates)
+	assert.Equal(t, []int{1, 2, 4, 5, 6, 7}, r.Changes.Node, "node 2 and the dashed nodes are down")
+	assert.Equal(t, []recording.Pause{{Nodes: []int{3}}}, r.Pauses)
+	assert.Equal(t, []recording.Partition{{Sides: []int{0, 1, 0, 0, 0, 0, 0, 0, 0}}}, r.Partitions)
+}
+
+func TestThePastHasNoOpinionsOfThePresent(t *testing.T) {
+	past := newPastNetwork(record.Network{Membership: "swim", StartNodes: 2}, []cluster.NodeInfo{
+		{ID: 1, State: cluster.NodeRunning, Peers: []int{2}, Members: &wire.MemberSummary{Dead: []int{2}}},
+		{ID: 2, State: cluster.NodeDead},
+	}, 0, witnesses{onPaths: []int{2}})
+	assert.Equal(t, [][]int{{2}, nil, nil, nil}, past.recording().Members.Others)
+}
+
+func TestWhenACatchUpBegins(t *testing.T) {
+	const ms = time.Millisecond
+	for name, test := range map[string]struct {
+		deliveries []time.Duration // at the nodes 1, 2 and so on
+		started    time.Duration   // the start of the process of node 3
+		want       time.Duration
+	}{
+		"an even spread":            {[]time.Duration{0, 10 * ms, 20 * ms, 30 * ms}, -1, noCatchUp},
+		"a repair of the protocol":  {[]time.Duration{0, 10 * ms, 20 * ms, 1500 * ms}, -1, noCatchUp},
+		"a slow spread":             {[]time.Duration{0, 1500 * ms, 5000 * ms, 9000 * ms}, -1, noCatchUp},
+		"a healed partition":        {[]time.Duration{0, 10 * ms, 5000 * ms, 5010 * ms}, -1, 5000 * ms},
+		"a new process":             {[]time.Duration{0, 10 * ms, 300 * ms, 20 * ms}, 200 * ms, 300 * ms},
+		"a new process in a spread": {[]time.Duration{0, 10 * ms, 300 * ms, 400 * ms}, 200 * ms, noCatchUp},
+		"a delivery from a journal": {[]time.Duration{0, 10 * ms, 30 * ms, 20 * ms}, 200 * ms, noCatchUp},
+	} {
+		var m observe.Traced
+		for i, at := range test.deliveries {
+			path := gossip.NewPath([]gossip.NodeID{gossip.NodeID(i + 1)})
+			m.Live = append(m.Live, observe.Node{ID: i + 1, Arrivals: []observe.Arrival{{Path: path, At: at}}})
+		}
+		nodes := []cluster.NodeInfo{{ID: 3, Status: wire.Status{StartedNS: int64(test.started)}}}
+		assert.Equal(t, test.want, catchUpStart(m, nodes, 0, 2*time.Second), name)
+	}
+}
+
+func TestAReplayEndsBeforeACatchUp(t *testing.T) {
+	t.Parallel()
+	o := realProgram(t)
+	stopAtEnd(t, o)
+	gossipCommand(t, o, "start-network", "line", "-n", "3", "--ports-origin", "0")
+	gossipCommand(t, o, "send-message", "1", "hello", "--wait")
+	gossipCommand(t, o, "add-node")
+
+	listed := ask[messagePage](t, o, "/network/messages", pageRequest{}).Messages[0]
+	r := ask[replay](t, o, "/network/trace", listed.Source)
+	assert.Equal(t, []int{1, 2, 3}, r.IDs)
+	assert.Equal(t, []int{0, 1, 1, 2}, r.Edges)
+	assert.Equal(t, []string{"Coverage", "3 of 3 nodes (100%)"}, r.Traces[0].Rows[0])
+	assert.Regexp(t, `^node 4 caught up after \S+ or more; the replay and its figures end before that`, r.Note)
+}
