@@ -18,6 +18,10 @@ func testLiveNetwork(t *testing.T, ctx context.Context) {
 	t.Run("messages", func(t *testing.T) { sendToRealNodes(newTab(t, ctx, realProgram(t))) })
 	t.Run("test errors", func(t *testing.T) { followRealLearning(newTab(t, ctx, realProgram(t))) })
 	t.Run("keys", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
+	t.Run("later changes", func(t *testing.T) { replayAfterEachChange(newTab(t, ctx, realProgram(t))) })
+	t.Run("healed faults", func(t *testing.T) { replayAfterHealing(newTab(t, ctx, realProgram(t))) })
+	t.Run("a late node", func(t *testing.T) { markALateNode(newTab(t, ctx, Options{})) })
+	t.Run("the present", func(t *testing.T) { showThePresent(t, ctx) })
 	t.Run("a chosen replay", func(t *testing.T) { keepChosenReplay(newTab(t, ctx, realProgram(t))) })
 }
 

@@ -43,14 +43,17 @@ func (o Options) addNetworkRoutes(mux *http.ServeMux) {
 	}
 
 	messages := &messageLister{options: o}
+	history := new(faultHistory)
 	target := o.target()
 
 	mux.HandleFunc("POST /network", func(w http.ResponseWriter, r *http.Request) {
-		o.follow(w, r, &commands, messages)
+		o.follow(w, r, &commands, messages, history)
 	})
 	mux.Handle("POST /network/messages", web.JSONHandler(target, messages.serve))
 	mux.Handle("POST /network/node", web.JSONHandler(target, o.inspectNode))
-	mux.Handle("POST /network/trace", web.JSONHandler(target, o.traceMessage))
+	mux.Handle("POST /network/trace", web.JSONHandler(target, func(r *http.Request) (replay, error) {
+		return o.traceMessage(r, history)
+	}))
 	mux.Handle("POST /network/status", web.JSONHandler(target, o.status))
 	mux.Handle("POST /network/start", counted(web.JSONHandler(target, o.start)))
 	mux.Handle("POST /network/stop", counted(web.JSONHandler(target, o.stop)))

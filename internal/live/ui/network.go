@@ -13,7 +13,6 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
-	"gossip/internal/cluster/record"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
 	"gossip/internal/web/recording"
@@ -22,7 +21,8 @@ import (
 // follow streams reports about the network to the page, as lines of JSON, as long as the page listens. When the
 // network has ended, it waits for the next network of that name. commands counts the commands that the page has run;
 // each increase causes a report at once.
-func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64, messages *messageLister) {
+func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64, messages *messageLister,
+	history *faultHistory) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	var sending sync.Mutex          // a follower sends from two goroutines
 	last := make(map[string]string) // the last line that was sent, by kind
@@ -56,7 +56,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 		}
 
 		clear(last) // report everything about the new network, even if it equals the previous one
-		newFollower(network, send, commands).run(r.Context(), messages)
+		newFollower(network, send, commands, history).run(r.Context(), messages)
 	}
 }
 
@@ -74,9 +74,8 @@ type follower struct {
 	estimates liveEstimates
 
 	surveyedAt time.Time           // when the last survey ended
-	nodes      []cluster.NodeInfo  // the nodes at the last survey
-	resting    recording.Recording // the network at the last survey, without messages
-	record     record.Network      // the record with the peers and topics of the last survey
+	present    presentNetwork      // the network at the last survey
+	resting    recording.Recording // its recording without messages
 	running    int                 // the number of running nodes at the last survey
 	latency    time.Duration       // the longest latency of the links
 
@@ -88,10 +87,12 @@ type follower struct {
 	changed  atomic.Bool   // a member, a link or a process has changed since the last survey began
 }
 
-func newFollower(network *cluster.Network, send func(kind string, value any), commands *atomic.Int64) *follower {
+func newFollower(network *cluster.Network, send func(kind string, value any), commands *atomic.Int64,
+	history *faultHistory) *follower {
 	return &follower{
 		send:     send,
 		network:  network,
+		present:  presentNetwork{history: history},
 		stores:   make(chan map[int]observe.StoreVersion, 1),
 		commands: commands,
 	}
@@ -164,7 +165,7 @@ func (f *follower) report(ctx context.Context) {
 		}
 
 		f.trace(ctx, messages, burstStart)
-		if r, hasChanges := f.keys.takeChanges(f.networkBefore, f.latency); hasChanges {
+		if r, hasChanges := f.keys.takeChanges(f.networkDuring, f.latency); hasChanges {
 			f.send("recording", r)
 		}
 		if keys, ok := f.keys.current(); ok {
@@ -191,17 +192,17 @@ func (f *follower) trace(ctx context.Context, messages []burstMessage, start int
 	}
 
 	for _, ofOneTopic := range splitByTopic(all) {
-		f.send("recording", newReplay(f.record, f.nodes, ofOneTopic, start))
+		f.send("recording", newReplay(f.present, ofOneTopic, start))
 	}
 }
 
-// networkBefore returns a recording of the network as it was at the first of some events, which are ordered by time.
-func (f *follower) networkBefore(events []observe.Event) recording.Recording {
+// networkDuring returns a recording of the network as it was for some events, which are ordered by time.
+func (f *follower) networkDuring(events []observe.Event) recording.Recording {
 	var w witnesses
 	for _, e := range events {
 		w.reporting = append(w.reporting, e.Node)
 	}
 
-	past := newPastNetwork(f.record, f.nodes, events[0].TimeNS, w)
+	past := f.present.during(period{events[0].TimeNS, events[len(events)-1].TimeNS}, w)
 	return past.recording()
 }

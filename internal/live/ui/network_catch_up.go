@@ -2,12 +2,10 @@ package ui
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"time"
 
-	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/live/observe"
@@ -74,10 +72,9 @@ func longestWait(rec record.Network) time.Duration {
 	return wait
 }
 
-// dropArrivalsFrom removes the arrivals of a message from a time on. It returns a note on the nodes that then lack the
-// message, or "" if there are none.
-func dropArrivalsFrom(m *observe.Traced, from time.Duration) (note string) {
-	var late []int
+// dropArrivalsFrom removes the arrivals of a message from a time on. It returns the IDs of the nodes that then lack
+// the message.
+func dropArrivalsFrom(m *observe.Traced, from time.Duration) (late []int) {
 	for i := range m.Live {
 		node := &m.Live[i]
 		if len(node.Arrivals) > 0 && node.Arrivals[0].At >= from {
@@ -85,10 +82,5 @@ func dropArrivalsFrom(m *observe.Traced, from time.Duration) (note string) {
 		}
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, func(a observe.Arrival) bool { return a.At >= from })
 	}
-
-	if len(late) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%s caught up after %s or more; the replay and its figures end before that, unlike gossip trace",
-		text.Nodes(late), text.ShortTime(from))
+	return late
 }

@@ -166,9 +166,9 @@ func (k *liveKey) holders() (values []valueHolders) {
 }
 
 // takeChanges returns a recording of the unrecorded changes, once the changes have stopped. It reports whether there is
-// something to show. Only a value whose write is among these changes has an origin. networkBefore returns the recording
+// something to show. Only a value whose write is among these changes has an origin. networkDuring returns the recording
 // to which the changes are added.
-func (l *liveKeys) takeChanges(networkBefore func([]observe.Event) recording.Recording, latency time.Duration) (
+func (l *liveKeys) takeChanges(networkDuring func([]observe.Event) recording.Recording, latency time.Duration) (
 	r recording.Recording, hasChanges bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -189,7 +189,7 @@ func (l *liveKeys) takeChanges(networkBefore func([]observe.Event) recording.Rec
 	}
 	slices.SortStableFunc(events, func(a, b observe.Event) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
 
-	r = networkBefore(events)
+	r = networkDuring(events)
 	held := make(recording.HeldValues)
 	for _, k := range l.keys {
 		if len(k.changes) > 0 {

@@ -11,10 +11,17 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// pastNetwork is a running network at the start of a replay, as far as its present tells. Nothing records the faults
-// that have ended or the former links, so it lacks those faults, and has the present links.
+// presentNetwork is what is known of a running network after a survey.
+type presentNetwork struct {
+	record  record.Network // with the peers and topics of the survey
+	nodes   []cluster.NodeInfo
+	history *faultHistory
+}
+
+// pastNetwork is a running network at the time of a replay. It has the present links, because nothing records the
+// former ones.
 type pastNetwork struct {
-	record record.Network     // the present record without the later faults
+	record record.Network     // the present record with the faults of the past
 	nodes  []cluster.NodeInfo // ascending by ID; without the nodes that were added later
 
 	// fates says by ID what has happened since to the nodes that can no longer report their events.
@@ -27,20 +34,23 @@ type witnesses struct {
 	onPaths   []int // the IDs of the nodes that other nodes have reported on a path
 }
 
-// newPastNetwork returns the network at a time, in Unix ns. rec and nodes are its present.
-func newPastNetwork(rec record.Network, nodes []cluster.NodeInfo, atNS int64, w witnesses) pastNetwork {
-	p := pastNetwork{record: rec, fates: make(map[int]string)}
-	isLater := func(f record.Fault) bool { return f.SinceNS > atNS }
-	p.record.Faults = slices.DeleteFunc(slices.Clone(rec.Faults), isLater)
+// during returns the network as it was in a period. It leaves out the faults that began or ended in the period.
+func (now presentNetwork) during(shown period, w witnesses) pastNetwork {
+	p := pastNetwork{record: now.record, fates: make(map[int]string)}
+	p.record.Faults = now.history.activeDuring(shown, now.record.Faults)
 
-	for _, node := range withRemovedNodes(nodes, w.onPaths) {
+	for _, node := range withRemovedNodes(now.nodes, w.onPaths) {
 		isOnPath := slices.Contains(w.onPaths, node.ID)
-		fate := p.fateOf(node, rec, atNS, isOnPath)
-		mayBeAdded := node.ID > rec.StartNodes && !isOnPath
+		fate := fateOf(node, now.record, shown.startNS, isOnPath)
+		mayBeAdded := node.ID > now.record.StartNodes && !isOnPath
 
 		switch {
 		case slices.Contains(w.reporting, node.ID):
 			node.State = cluster.NodeRunning
+		case !isOnPath && p.record.InFault(fault.Down, node.ID):
+			node.State = cluster.NodeDead
+		case !isOnPath && p.record.InFault(fault.Pause, node.ID):
+			node.State = cluster.NodeStalled
 		case fate != "" && mayBeAdded:
 			continue
 		case fate != "":
@@ -68,13 +78,9 @@ func withRemovedNodes(nodes []cluster.NodeInfo, ids []int) []cluster.NodeInfo {
 	return all
 }
 
-// fateOf says what has happened to a node after a time, in Unix ns. It returns "" if nothing is known to have happened.
-// A node on a path was running, whatever its state is now.
-func (p *pastNetwork) fateOf(node cluster.NodeInfo, present record.Network, atNS int64, isOnPath bool) string {
-	hasLaterFault := func(kind fault.ChangeKind) bool {
-		return present.InFault(kind, node.ID) && !p.record.InFault(kind, node.ID)
-	}
-
+// fateOf says what has happened to a node that no fault had stopped at a time, in Unix ns. It returns "" if nothing is
+// known to have happened after that time. A node on a path was running, whatever its state is now.
+func fateOf(node cluster.NodeInfo, present record.Network, atNS int64, isOnPath bool) string {
 	switch {
 	case node.State == nodeRemoved:
 		return "removed"
@@ -82,9 +88,9 @@ func (p *pastNetwork) fateOf(node cluster.NodeInfo, present record.Network, atNS
 		return "restarted"
 	case node.State == cluster.NodeRunning:
 		return ""
-	case node.State == cluster.NodeDead && (isOnPath || hasLaterFault(fault.Down)):
+	case node.State == cluster.NodeDead && (isOnPath || present.InFault(fault.Down, node.ID)):
 		return "crashed"
-	case hasLaterFault(fault.Pause):
+	case present.InFault(fault.Pause, node.ID):
 		return "paused"
 	case isOnPath:
 		return string(node.State)
@@ -115,10 +121,10 @@ func (p *pastNetwork) forgetPresentViews() {
 	}
 }
 
-// canReport reports whether the network had a node that can still report its events.
-func (p *pastNetwork) canReport(id int) bool {
+// counts reports whether the figures of a replay count a node: it was live, and can still report its events.
+func (p *pastNetwork) counts(id int) bool {
 	return slices.ContainsFunc(p.nodes, func(node cluster.NodeInfo) bool {
-		return node.ID == id && node.State != nodeRemoved
+		return node.ID == id && node.State != nodeRemoved && node.State != cluster.NodeDead
 	})
 }
 

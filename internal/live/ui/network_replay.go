@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/base/problem"
-	"gossip/internal/cluster"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
@@ -27,14 +27,15 @@ type traceSummary struct {
 	Rows [][]string `json:"rows"` // a label and a value in each
 }
 
-// newReplay returns the replay of messages that have the same topic, in the network as it was for them. rec and nodes
-// are the present of the network. See addTraced for notBeforeNS.
-func newReplay(rec record.Network, nodes []cluster.NodeInfo, messages []observe.Traced, notBeforeNS int64) replay {
+// newReplay returns the replay of messages that have the same topic, in the network as it was for them. See addTraced
+// for notBeforeNS.
+func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64) replay {
+	rec := now.record
 	startNS := max(notBeforeNS, entryNS(rec, messages))
-	past := newPastNetwork(rec, nodes, startNS, witnessesOf(messages))
+	past := now.during(period{startNS, lastArrivalNS(messages)}, witnessesOf(messages))
 	for i := range messages {
 		m := &messages[i]
-		m.Live = slices.DeleteFunc(m.Live, func(node observe.Node) bool { return !past.canReport(node.ID) })
+		m.Live = slices.DeleteFunc(m.Live, func(node observe.Node) bool { return !past.counts(node.ID) })
 		m.CountHonest(past.record.Byzantine())
 	}
 
@@ -82,8 +83,20 @@ func entryNS(rec record.Network, messages []observe.Traced) int64 {
 	return first - int64(time.Millisecond) // leaves time to show the first packet arriving
 }
 
+// lastArrivalNS returns when the last copy of some messages arrived, in Unix ns.
+func lastArrivalNS(messages []observe.Traced) (last int64) {
+	for _, m := range messages {
+		for _, node := range m.Live {
+			for _, a := range node.Arrivals {
+				last = max(last, m.AcceptedNS+int64(a.At))
+			}
+		}
+	}
+	return last
+}
+
 // traceMessage replies with the replay of a message from a list. The replay has only the first spread of the message.
-func (o Options) traceMessage(r *http.Request) (replay, error) {
+func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, error) {
 	var source messageSource
 	if err := readRequest(r, &source, `"origin", "time_ns" and "holder"`); err != nil {
 		return replay{}, err
@@ -111,9 +124,14 @@ func (o Options) traceMessage(r *http.Request) (replay, error) {
 
 	rec := network.RecordWith(nodes)
 	sentNS := entryNS(rec, []observe.Traced{traced})
-	catchUpNote := dropArrivalsFrom(&traced, catchUpStart(traced, nodes, sentNS, longestWait(rec)))
+	catchUp := catchUpStart(traced, nodes, sentNS, longestWait(rec))
+	late := dropArrivalsFrom(&traced, catchUp)
 
-	shown := newReplay(rec, nodes, []observe.Traced{traced}, 0)
-	shown.AddNotes(catchUpNote)
+	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)
+	if len(late) > 0 {
+		row := []string{"Caught up later", textPage(rec).NodeList(late) + " (from +" + text.ShortTime(catchUp) + ")"}
+		shown.Traces[0].Rows = slices.Insert(shown.Traces[0].Rows, 1, row) // after the coverage
+		shown.AddNotes("the replay and its figures end before the catch-up, which gossip trace includes")
+	}
 	return shown, nil
 }

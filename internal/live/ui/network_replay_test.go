@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -37,7 +38,8 @@ func TestThePastHasOnlyTheEarlierFaultsAndNodes(t *testing.T) {
 		{ID: 10, State: cluster.NodeRunning, Status: wire.Status{StartedNS: after}},
 	}
 
-	past := newPastNetwork(rec, nodes, sent, witnesses{reporting: []int{1, 9}, onPaths: []int{1, 6, 8, 9}})
+	now := presentNetwork{rec, nodes, new(faultHistory)}
+	past := now.during(period{sent, sent}, witnesses{reporting: []int{1, 9}, onPaths: []int{1, 6, 8, 9}})
 	r := past.recording()
 	assert.Equal(t, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}, r.IDs)
 	assert.Equal(t, []int{2, 4, 5, 6, 7}, r.Removed)
@@ -48,11 +50,26 @@ func TestThePastHasOnlyTheEarlierFaultsAndNodes(t *testing.T) {
 }
 
 func TestThePastHasNoOpinionsOfThePresent(t *testing.T) {
-	past := newPastNetwork(record.Network{Membership: "swim", StartNodes: 2}, []cluster.NodeInfo{
+	now := presentNetwork{record.Network{Membership: "swim", StartNodes: 2}, []cluster.NodeInfo{
 		{ID: 1, State: cluster.NodeRunning, Peers: []int{2}, Members: &wire.MemberSummary{Dead: []int{2}}},
 		{ID: 2, State: cluster.NodeDead},
-	}, 0, witnesses{onPaths: []int{2}})
+	}, new(faultHistory)}
+	past := now.during(period{}, witnesses{onPaths: []int{2}})
 	assert.Equal(t, [][]int{{2}, nil, nil, nil}, past.recording().Members.Others)
+}
+
+func TestAFaultIsKnownUntilItWasLastSeen(t *testing.T) {
+	both := record.Fault{Text: "crash 1,2", SinceNS: 10, Change: fault.Change{Kind: fault.Down}}
+	one := record.Fault{Text: "crash 2", SinceNS: 10, Change: fault.Change{Kind: fault.Down}}
+	var history faultHistory
+	history.add([]record.Fault{both}, 20)
+	history.add([]record.Fault{both}, 30)
+	history.add([]record.Fault{one}, 40) // node 1 was restarted
+
+	assert.Empty(t, history.activeDuring(period{9, 15}, nil))
+	assert.Equal(t, []record.Fault{both, one}, history.activeDuring(period{15, 25}, nil))
+	assert.Equal(t, []record.Fault{one}, history.activeDuring(period{15, 35}, []record.Fault{one}))
+	assert.Empty(t, history.activeDuring(period{15, 41}, nil))
 }
 
 func TestWhenACatchUpBegins(t *testing.T) {
@@ -93,5 +110,5 @@ func TestAReplayEndsBeforeACatchUp(t *testing.T) {
 	assert.Equal(t, []int{1, 2, 3}, r.IDs)
 	assert.Equal(t, []int{0, 1, 1, 2}, r.Edges)
 	assert.Equal(t, []string{"Coverage", "3 of 3 nodes (100%)"}, r.Traces[0].Rows[0])
-	assert.Regexp(t, `^node 4 caught up after \S+ or more; the replay and its figures end before that`, r.Note)
+	assert.Regexp(t, `^Caught up later: 4 \(from \+\S+s\)$`, strings.Join(r.Traces[0].Rows[1], ": "))
 }

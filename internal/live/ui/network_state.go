@@ -107,6 +107,7 @@ func (o Options) surveyNetwork(ctx context.Context) (*cluster.Network, []cluster
 func (f *follower) survey(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, surveyTimeout)
 	defer cancel()
+	begun := time.Now()
 	// If a node does not answer in time, Nodes returns an error. It still lists all nodes, with that node as stalled,
 	// so the survey can go on.
 	nodes, err := f.network.Nodes(asking)
@@ -115,8 +116,9 @@ func (f *follower) survey(ctx context.Context) error {
 	}
 
 	rec := f.network.RecordWith(nodes)
-	f.nodes = nodes
-	f.record = rec
+	f.present.nodes = nodes
+	f.present.record = rec
+	f.present.history.add(rec.Faults, begun.UnixNano())
 	f.resting = restingNetwork(rec, nodes)
 	f.latency = rec.LongestLatency()
 	f.surveyedAt = time.Now()

@@ -32,6 +32,7 @@ import { TraceTable } from './network_trace.js';
  * @property {Record<'from' | 'to', number[] | null>} packets
  * @property {import('./network_trace.js').Trace[]} [traces] one for each message; absent if values spread
  * @property {number} end
+ * @property {boolean} [isOfRunningNetwork] set by the page
  * @property {string} [topic]
  * @property {{others?: unknown[], what: string[], standing_links: boolean}} [members]
  * @property {{x: number[], y: number[]}} [map]
@@ -85,7 +86,7 @@ export async function showNetwork(page) {
       for await (const report of readReports(signal)) {
         await view.take(report).catch(page.fail);
       }
-      find('offline').hidden = signal.aborted;
+      view.noteConnection(signal.aborted);
     }
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
@@ -151,7 +152,7 @@ class LiveView {
    * @returns {Promise<void>}
    */
   async take({ ended, state, recording, messages, keys, load, estimates }) {
-    find('offline').hidden = true;
+    this.noteConnection(true);
     if (ended) {
       return this.end(ended.message);
     }
@@ -189,6 +190,15 @@ class LiveView {
       this.showSelection();
       this.card.refresh();
     }
+  }
+
+  /**
+   * @param {boolean} isWorking false if the server has ended the connection, or cannot be reached
+   * @returns {void}
+   */
+  noteConnection(isWorking) {
+    find('offline').hidden = isWorking;
+    root.classList.toggle('offline', !isWorking);
   }
 
   /**

@@ -175,6 +175,7 @@ export class Stage {
     page.layout = replayed ? '' : 'map'; // without a message there are no rings
     this.#replayed = replayed;
     this.#isStale = false;
+    data.isOfRunningNetwork = true;
     data.map ??= this.#places.mapOf(data);
     root.classList.toggle('resting', !replayed);
     find('tense-name').textContent = replayed ? 'Replay' : 'Live';

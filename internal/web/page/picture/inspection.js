@@ -40,23 +40,25 @@ export function paintPeerLinks(c, view) {
 }
 
 /**
- * paintFormerNodes paints the removed nodes of a replay, with the links that they used. It also paints the links over
+ * paintFormerNodes paints the removed nodes of a replay, with their links. It also paints the links over
  * which these and the crashed nodes got the message, which the tree of the first copies leaves out.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
 export function paintFormerNodes(c, view) {
-  const { recording, recording: { removed, lostAt, packets, deliveries: { node, from, at } } } = view;
+  const { recording, recording: { removed, lostAt, edges, packets, deliveries: { node, from, at } } } = view;
   if (!recording.traces && removed.length === 0) {
     return;
   }
 
   if (removed.length > 0 && view.marks.has('links')) {
-    const used = range(0, packets.from.length).filter((i) => removed.includes(packets.from[i]))
-      .map((i) => [packets.from[i], packets.to[i]]);
+    const used = packets.from.map((sender, i) => [sender, packets.to[i]]);
+    const standing = recording.members ? [] : range(0, edges.length / 2).map((i) => edges.slice(2 * i, 2 * i + 2));
+    const links = [...used, ...standing].filter((ends) => ends.some((end) => removed.includes(end)));
+    const distinct = new Map(links.map((ends) => [String(ends.toSorted()), ends])); // two dashed lines look solid
     c.setLineDash([4, 4]);
-    strokeLinks(c, view, used, themes[view.theme].waitingOutline, 1);
+    strokeLinks(c, view, [...distinct.values()], themes[view.theme].waitingOutline, 1);
     c.setLineDash([]);
   }
 

@@ -63,7 +63,7 @@ export function milestones({ recording, all }) {
   for (const [kind, [{ from, to }, ...later]] of Map.groupBy(faultSpans(recording), (span) => span.kind)) {
     const [begins, ends] = faultLabels[kind];
     const label = later.some((span) => span.from > from) ? `First ${begins.toLowerCase()}` : begins;
-    if (kind !== 'absence') { // an absence begins with the run
+    if (kind !== 'absence' && !recording.isOfRunningNetwork) { // these did not begin during the run
       list.push({ at: from, label, kind: 'fault', rank: 0 });
     }
     list.push({ at: to, label: ends, kind: 'repair', rank: 2 });

@@ -47,6 +47,7 @@ export class Recording {
   removed = [];
   /** @type {string[]} what has happened since to each of the removed nodes, such as "crashed" */
   fates = [];
+  isOfRunningNetwork = false; // its faults began before the recording
   /** @type {{nodes: number[], from: number, to?: number}[]} */
   pauses = [];
   /** @type {import('./findings.js').Findings} empty without a membership, and for real processes */

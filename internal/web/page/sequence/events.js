@@ -36,8 +36,9 @@ export function eventsOf(recording, node) {
  * @returns {Line[]} those of one time with the causes first
  */
 function linesOf(recording, node) {
+  const crash = recording.isOfRunningNetwork ? 'has crashed earlier' : 'crashes';
   const faults = bandsOf(recording).filter(({ nodes }) => nodes?.includes(node)).flatMap(({ from, to, text }) => [
-    { at: from, text: { crash: 'crashes', absent: 'is absent' }[text] ?? `fault: ${text}` },
+    { at: from, text: { crash, absent: 'is absent' }[text] ?? `fault: ${text}` },
     { at: to, text: { crash: 'restarts', absent: 'joins' }[text] ?? `end of the fault: ${text}` },
   ]);
   const own = arrowsOf(recording, node).filter(({ from, to }) => from === node || to === node);

@@ -110,14 +110,14 @@ function stateNotes(recording, node) {
  * @returns {Band[]}
  */
 export function bandsOf(recording) {
-  const { crashes, absences, fault_spans: faults, judged } = recording;
+  const { crashes, absences, removed, fault_spans: faults, judged } = recording;
   const others = faults?.map((fault) => ({ to: Infinity, ...fault })) ??
     judged?.faults.map(({ text, from, until, paused }) =>
       ({ text, from, to: until, nodes: paused.length > 0 ? paused : undefined })) ??
     faultSpans(recording).filter(({ kind }) => kind !== 'crash' && kind !== 'absence')
       .map(({ kind, from, to }) => ({ text: kind === 'link' ? 'links down' : kind, from, to }));
   return [
-    ...downtimeBands([...absences].filter(({ to }) => to > 0), 'absent'),
+    ...downtimeBands([...absences].filter(({ node, to }) => to > 0 && !removed.includes(node)), 'absent'),
     ...downtimeBands([...crashes.values()].flat(), 'crash'),
     ...others,
   ].filter(({ from, to }) => from <= recording.end && to >= recording.start);
