@@ -143,6 +143,7 @@ func operateWelcome(p tab) {
 	stopAtEnd(p, p.options)
 	follow(p, "#way-start", "network")
 	expectText(p, "#nodes", "16 nodes running")
+	expectFaults(p, "latency 10ms")
 	switchMode(p, "welcome")
 	expectText(p, "#network-state", `The network "test" is running on this machine.`)
 	follow(p, "#way-network a", "network")

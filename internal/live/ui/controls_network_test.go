@@ -14,6 +14,7 @@ func operateNetwork(p tab) {
 	o := p.options
 	stopAtEnd(p, o)
 	startInThePage(p)
+	keepLatencyOfStart(p)
 	stopInThePage(p)
 
 	startNodes(p, "circular", "-n", "6", "--subscribe", "blocks=5,6")
@@ -64,13 +65,13 @@ func startInThePage(p tab) {
 	expectText(p, "#ended", `No network named "test" is running.`)
 	assert.Equal(p, []string{"Start the network"}, primaryButtons(p))
 	assert.False(p, value[bool](p, "play.checkVisibility() || results.checkVisibility()"))
-	expectCommand(p, "#start-command", "start-network random-regular -n 16 --ports-origin 0")
+	expectCommand(p, "#start-command", "start-network random-regular -n 16 --latency 10ms --ports-origin 0")
 	p.checkAccessibility()
 
 	p.slide("#start [name=nodes]", 0)
 	p.expect("%s.value === '1'", element("#start-size"))
 	p.click("#topologies [value=turan]")
-	expectCommand(p, "#start-command", "start-network turan 3 -n 3 --ports-origin 0")
+	expectCommand(p, "#start-command", "start-network turan 3 -n 3 --latency 10ms --ports-origin 0")
 	p.click("#topologies [value=random-regular]")
 	p.fill("#start-size", "65")
 	p.click("#start-network") // the browser refuses the form
@@ -81,7 +82,7 @@ func startInThePage(p tab) {
 	p.pick("#start [name=protocol]", "plumtree")
 	p.pick("#start [name=membership]", "sampling") // over which plumtree cannot run
 	expectCommand(p, "#start-command",
-		"start-network random-regular -n 5 --protocol hybrid --membership sampling --ports-origin 0")
+		"start-network random-regular -n 5 --protocol hybrid --membership sampling --latency 10ms --ports-origin 0")
 	assert.True(p, value[bool](p, "[...start.protocol].find(({ text }) => text === 'plumtree').disabled"))
 	_, err := p.options.StateDir.Open(p.options.Network)
 	assert.Error(p, err, "a URL starts no network")
@@ -89,6 +90,28 @@ func startInThePage(p tab) {
 	p.click("#start-network")
 	expectText(p, "#nodes", "5 nodes running")
 	expectText(p, "#network-about", "Protocol hybrid, membership sampling.")
+}
+
+// keepLatencyOfStart checks that only its own button clears the latency that the network was started with.
+func keepLatencyOfStart(p tab) {
+	expectText(p, "#in-force .from-start small", "set at the start")
+	p.expect("%s.textContent.includes('--latency 10ms')", element("#last-command"))
+	p.press("z")
+	assert.Contains(p, p.text("#last-command"), "start-network", "there is no fault to undo")
+
+	gossipCommand(p, p.options, "fault", "cut 1 -> 2")
+	expectFaults(p, "latency 10ms", "cut 1 -> 2")
+	assert.False(p, value[bool](p, "heal.checkVisibility()"), "there is only one fault")
+
+	gossipCommand(p, p.options, "fault", "--latency", "20ms")
+	expectFaults(p, "latency 20ms", "cut 1 -> 2")
+	assert.Empty(p, shownTexts(p, "#in-force .from-start"))
+	p.click("#heal")
+	expectFaults(p, "latency 10ms")
+	expectCommand(p, "#last-command", "heal all")
+
+	p.click("#in-force button")
+	expectFaults(p)
 }
 
 func stopInThePage(p tab) {

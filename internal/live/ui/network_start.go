@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
@@ -64,6 +65,7 @@ type startChoices struct {
 	Nodes      *int   `json:"nodes"`
 	Protocol   string `json:"protocol"`
 	Membership string `json:"membership"`
+	LatencyMS  uint   `json:"latency_ms"` // the latency of all links; 0 means none
 }
 
 // words validates the choices and returns their command line. No text of the request gets into the command line: the
@@ -96,14 +98,18 @@ func (c startChoices) words(open bool) ([]string, error) {
 		"--open=" + strconv.FormatBool(open),
 		"--quiet",
 	}
+	if c.LatencyMS > 0 {
+		flags = append(flags, "--latency", fmt.Sprintf("%dms", c.LatencyMS))
+	}
 	return slices.Concat([]string{"start-network"}, graph, flags), nil
 }
 
 // start starts the network, and replies when it runs. Each node runs in its own process session, so the nodes outlive
 // the UI. If the request ends before the network runs, no node is left running.
 func (o Options) start(r *http.Request) (networkStatus, error) {
+	const fields = `any of "topology", "nodes", "protocol", "membership" and "latency_ms"`
 	var choices startChoices
-	if err := readRequest(r, &choices, `any of "topology", "nodes", "protocol" and "membership"`); err != nil {
+	if err := readRequest(r, &choices, fields); err != nil {
 		return networkStatus{}, err
 	}
 

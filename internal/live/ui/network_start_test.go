@@ -34,6 +34,7 @@ func TestThePageStartsAndStopsANetwork(t *testing.T) {
 	assert.Len(t, network.Record().Nodes, 5)
 	assert.Equal(t, "circular", network.Record().Topology.Kind)
 	assert.Equal(t, "plumtree", network.Record().Protocol)
+	assert.Empty(t, network.Record().Faults, "the request has asked for no latency")
 
 	assert.Contains(t, post(t, o, "/network/start", `{}`).Body.String(), "is already running, with 5 nodes")
 	require.Equal(t, http.StatusOK, post(t, o, "/network/stop", "").Code)
@@ -49,6 +50,11 @@ func TestChoicesBecomeACommandLine(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "start-network turan 3 --num-nodes 64 --protocol hybrid --membership sampling "+
 		"--ports-origin 0 --open=true --quiet", strings.Join(words, " "))
+
+	words, err = startChoices{LatencyMS: 10}.words(false)
+	require.NoError(t, err)
+	assert.Equal(t, "start-network random-regular --num-nodes 16 --protocol flood --membership static "+
+		"--ports-origin 0 --open=false --quiet --latency 10ms", strings.Join(words, " "))
 }
 
 func TestEachTopologyHasItsPictureAndAllowsAllSizesOfTheSlider(t *testing.T) {
@@ -75,6 +81,8 @@ func TestBadChoicesStartNothing(t *testing.T) {
 		`{"nodes": 0}`:               "from 1 to 64 nodes, not 0",
 		`{"nodes": 65}`:              "from 1 to 64 nodes, not 65",
 		`{"nodes": "8 --durable"}`:   "cannot read the choices",
+		`{"latency_ms": "1 -n9"}`:    "cannot read the choices",
+		`{"latency_ms": -1}`:         "cannot read the choices",
 		`{"program": "sh"}`:          `unknown field \"program\"`,
 		`["--durable"]`:              "cannot read the choices",
 		`{"topology": "file x"}`:     "it has circular, random-regular, power-law, turan",

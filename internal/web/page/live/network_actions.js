@@ -76,7 +76,7 @@ export class NodeActions {
     };
     const restart = { label: 'Restart', key: 'r', run: () => this.#restart(id, name) };
     const pauseFault = pauseOf(this.state.faults, id);
-    const pause = pauseFault ? { label: 'Resume', key: 'u', run: () => faults.heal([pauseFault]) }
+    const pause = pauseFault ? { label: 'Resume', key: 'u', run: () => faults.heal(pauseFault) }
       : { label: 'Pause', key: 'u', run: () => faults.inject(`pause ${id}`) };
     const more = { label: this.#isExpanded ? 'Less' : 'More', run: () => this.#toggle() };
 

@@ -3,7 +3,10 @@
 import { element, find, fromHTML } from '../base/dom.js';
 import { onSubmit } from './network_panel.js';
 
-/** @typedef {import('./network.js').Fault} Fault */
+/**
+ * A Fault has a run if a command has injected it into the running network.
+ * @typedef {import('./network.js').Fault & {run?: number}} Fault
+ */
 
 const markup = `
   <div class="heading"><h2>Faults</h2><button id="heal" hidden>Heal all</button></div>
@@ -34,6 +37,8 @@ const markup = `
 export class Faults {
   /** @type {import('./network.js').State} */
   state;
+  /** @type {Fault[]} the faults in force, oldest first, without the settings that the network was started with */
+  #injected = [];
 
   /**
    * @param {import('../app.js').Page} page
@@ -48,13 +53,10 @@ export class Faults {
       const running = this.state.ids.filter((_, i) => this.state.states[i] === 'running');
       this.inject(`crash ${running[Math.floor(Math.random() * running.length)] ?? 'all'}`);
     });
-    find('heal').addEventListener('click', () => {
-      const { faults } = this.state;
-      this.heal(faults.every(({ kind }) => kind) ? [] : faults); // settings of links must be named
-    });
+    find('heal').addEventListener('click', () => commands.run(['heal', 'all']));
     Object.assign(page, {
       addFault: (/** @type {string} */ words) => this.inject(words),
-      undoFault: () => this.state.faults.length > 0 && this.heal([this.state.faults.pop()]),
+      undoFault: () => this.#injected.length > 0 && this.heal(this.#injected.pop()),
     });
   }
 
@@ -64,17 +66,21 @@ export class Faults {
    * @returns {void}
    */
   update(state) {
-    this.state = { ...state, faults: [...state.faults] };
+    this.state = state;
+    this.#injected = state.faults.filter((fault) => !isFromStart(fault));
+
     const list = find('in-force');
     const items = new Map([...list.querySelectorAll('li')].map((item) => [item.dataset.name, item]));
     for (const fault of state.faults) {
       const item = items.get(fault.name) ?? list.appendChild(this.#itemOf(fault));
       item.querySelector('code').textContent = fault.fault;
+      item.querySelector('small').textContent = isFromStart(fault) ? 'set at the start' : '';
+      item.classList.toggle('from-start', isFromStart(fault));
       item.querySelector('button').ariaLabel = `Heal ${fault.fault}`;
       items.delete(fault.name);
     }
     items.forEach((item) => item.remove());
-    find('heal').hidden = state.faults.length < 2;
+    find('heal').hidden = this.#injected.length < 2;
   }
 
   /**
@@ -88,11 +94,11 @@ export class Faults {
   }
 
   /**
-   * @param {Fault[]} faults none means all
+   * @param {Fault} fault
    * @returns {Promise<void>}
    */
-  heal(faults) {
-    return this.commands.run(['heal'], faults.map(({ name }) => name));
+  heal({ name }) {
+    return this.commands.run(['heal'], [name]);
   }
 
   /**
@@ -111,11 +117,20 @@ export class Faults {
    * @returns {HTMLLIElement}
    */
   #itemOf(fault) {
-    const button = element('button', { name: 'heal', onclick: () => this.heal([fault]) }, 'Heal');
-    const item = element('li', {}, element('code'), button);
+    const button = element('button', { name: 'heal', onclick: () => this.heal(fault) }, 'Heal');
+    const item = element('li', {}, element('code'), element('small'), button);
     item.dataset.name = fault.name;
     return item;
   }
+}
+
+/**
+ * isFromStart is Fault.IsFromStart of the package record.
+ * @param {Fault} fault
+ * @returns {boolean} whether it is a link setting that the network was started with
+ */
+function isFromStart({ kind, run }) {
+  return !kind && !run;
 }
 
 /**

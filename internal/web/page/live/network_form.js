@@ -2,7 +2,7 @@
 // What the live view shows while no network runs: what a real network is, and a form that starts one.
 import { element, find, fromHTML } from '../base/dom.js';
 import { catalog } from '../catalog.js';
-import { startNetwork } from './network_start.js';
+import { latencyMS, startNetwork } from './network_start.js';
 import { topologyOption } from './network_topologies.js';
 
 const markup = `
@@ -142,7 +142,7 @@ export class StartForm {
     const protocol = this.protocol.value === this.status.default_protocol && membership.length === 0 ? []
       : ['--protocol', this.protocol.value];
     return ['start-network', ...this.#topology.words, '-n', this.nodes.value, ...protocol, ...membership,
-      '--ports-origin', '0', ...this.status.open ? ['--open'] : []];
+      '--latency', `${latencyMS}ms`, '--ports-origin', '0', ...this.status.open ? ['--open'] : []];
   }
 
   /** @returns {Promise<void>} */

@@ -3,6 +3,10 @@
 
 /** @typedef {import('../app.js').Page} Page */
 
+// The latency of the links of a new network. Without one, the operating system's scheduler decides which copy of a
+// message arrives first, and the first paths are much longer than the shortest ones.
+export const latencyMS = 10;
+
 /**
  * Choices describe a new network. The server has a default for each, and refuses other fields.
  * @typedef {object} Choices
@@ -34,7 +38,7 @@
  * @returns {Promise<string>} the warnings
  */
 export async function startNetwork(page, choices = {}) {
-  const { warnings = '' } = await page.ask('/network/start', choices);
+  const { warnings = '' } = await page.ask('/network/start', { ...choices, latency_ms: latencyMS });
   return warnings;
 }
 
