@@ -20,6 +20,7 @@ func seeTheFirstScreen(p tab) {
 	p.expect("gossip.player.playing && gossip.sides[0].now.has > 1 && gossip.theme === 'light'")
 	assert.Equal(p, 4, value[int](p, "[...ways.children].filter((way) => "+
 		"way.getBoundingClientRect().bottom < innerHeight).length"), "all ways are on the screen")
+	assert.Equal(p, "Control a real network", p.text("#ways > :first-child b"))
 	p.prefer("dark", "no-preference")
 	p.expect("gossip.theme === 'dark'")
 	assert.Empty(p, value[[]string](p, "performance.getEntriesByType('resource').map(({ name }) => name)"+
@@ -133,7 +134,7 @@ func operateWelcome(p tab) {
 	switchTheme(p)
 	showKeys(p)
 	for link, mode := range map[string]string{
-		"#ways .first": "lesson", "#way-experiment": "simulation", "#ways [href*=systems]": "systems",
+		"#ways [href*=lesson]": "lesson", "#way-experiment": "simulation", "#ways [href*=systems]": "systems",
 	} {
 		follow(p, link, mode)
 		switchMode(p, "welcome")

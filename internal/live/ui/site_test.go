@@ -53,6 +53,7 @@ func TestLongTheSite(t *testing.T) {
 	p.expect("gossip.player.playing && gossip.player.played > 0.35 && " +
 		"document.documentElement.matches('.loading-simulator')")
 	assert.Empty(t, shownTexts(p, "a[href*=network]"), "a site has no live network")
+	assert.Equal(p, "Take the lessons", p.text("#ways > :first-child b"))
 	close(mayLoad)
 	p.press("n")
 	p.wait("gossip.sides[0].data.messages[0].origin === 1")

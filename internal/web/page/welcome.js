@@ -12,7 +12,11 @@ const markup = `
       central server.</p>
   </div>
   <nav id="ways" aria-label="Ways to begin">
-    <a class="card first" href="?show=lesson&lesson=1">
+    <div class="card" id="way-network">
+      <a href="?show=network"><b>Control a real network</b></a>
+      <span id="network-state">Send messages between processes on this machine, over TCP.</span>
+    </div>
+    <a class="card" href="?show=lesson&lesson=1">
       <b>Take the lessons</b><span>New to gossip? Predict what happens, then watch. Five minutes each.</span>
     </a>
     <a class="card" id="way-experiment">
@@ -21,10 +25,6 @@ const markup = `
     <a class="card" href="?show=systems">
       <b>Look at a real system</b><span>Simulate the settings of Bitcoin, Ethereum, Consul or Cassandra.</span>
     </a>
-    <div class="card" id="way-network">
-      <a href="?show=network"><b>Control a real network</b></a>
-      <span id="network-state">Send messages between processes on this machine, over TCP.</span>
-    </div>
   </nav>`;
 
 /**
@@ -34,7 +34,10 @@ const markup = `
 export async function showWelcome(page) {
   page.panel.append(fromHTML(markup));
   find('way-experiment').setAttribute('href', document.querySelector('header [href*=simulation]').getAttribute('href'));
-  find('way-network').hidden = catalog.isSite;
+  if (catalog.isSite) {
+    find('way-network').remove();
+  }
+
   page.settings = new URLSearchParams(location.search); // the run is not a part of the URL
   page.restyle();
   document.querySelector('header [popovertarget=saving]').remove();
