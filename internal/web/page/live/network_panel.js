@@ -20,9 +20,8 @@ const markup = `
       <p class="hint">It keeps running after you end the web UI.</p>
     </section>
     <form id="send" aria-labelledby="send-title" autocomplete="off">
-      <h2 id="send-title">Send a message</h2>
       <div class="row">
-        <label class="wide">Text <input name="text" placeholder="Hello"></label>
+        <label class="wide"><b id="send-title">Send a message</b><input name="text" placeholder="Hello"></label>
         <label>From node <select name="node"></select></label>
         <button class="primary">Send</button>
       </div>
@@ -38,16 +37,9 @@ const markup = `
     </form>
     <section id="inspect">
       <label class="inline"><b>Inspect or remove a node</b><select id="chosen-node"></select></label>
-    </section>
-    <section>
       <div class="buttons">
         <button id="add-node">Add a node</button><button id="stop-network" class="danger">Stop the network</button>
       </div>
-    </section>
-    <section id="history" aria-busy="true">
-      <h2>Messages <b id="message-total"></b></h2>
-      <ul id="sent" class="replays"></ul>
-      <p id="no-messages" class="hint">The nodes hold none yet.</p>
     </section>
     <section id="network-faults"></section>
     <details id="write-fold">
@@ -68,6 +60,11 @@ const markup = `
         <button id="toggle-load">Start</button>
       </form>
     </details>
+    <section id="history" aria-busy="true">
+      <h2>Messages <b id="message-total"></b></h2>
+      <ul id="sent" class="replays"></ul>
+      <p id="no-messages" class="hint">The nodes hold none yet.</p>
+    </section>
   </div>
   <section id="last-action">
     <h2>Last action as a command</h2>

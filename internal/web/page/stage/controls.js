@@ -39,6 +39,7 @@ export function listen(page) {
     find(id).addEventListener(type, act);
   }
   document.addEventListener('keydown', (event) => press(page, event));
+  document.addEventListener('click', openSection);
   // What was clicked or chosen gives the keys back: space is for playing. Who chooses by keys goes on typing.
   document.addEventListener('click', ({ target, detail }) => detail > 0 && target.closest('button, summary')?.blur());
   let clickedMenu = null; // :focus-visible cannot tell: in Chromium a clicked select matches it, too
@@ -64,6 +65,23 @@ export function listen(page) {
   function noteMenu({ type, target }) {
     clickedMenu = type === 'pointerdown' ? target.closest('select') : null;
   }
+}
+
+/**
+ * openSection opens a folded section whose heading is clicked, and scrolls it into view. The event "toggle" would not
+ * do, because it also comes for the sections that the page opens by itself.
+ * @param {MouseEvent} event which the keys Enter and Space cause, too
+ * @returns {void}
+ */
+function openSection(event) {
+  const section = event.target.closest('summary')?.parentElement;
+  if (!section || section.open) {
+    return;
+  }
+
+  event.preventDefault(); // or the browser would close it again
+  section.open = true;
+  section.scrollIntoView({ block: 'nearest' });
 }
 
 function press(page, event) {

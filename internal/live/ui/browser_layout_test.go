@@ -1,0 +1,69 @@
+package ui
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+
+	"gossip/internal/test/testenv"
+)
+
+// TestLongTheLayout checks what is in view, in which order the keyboard reaches it, and in which direction it reads.
+func TestLongTheLayout(t *testing.T) {
+	testenv.Long(t)
+	ctx := startBrowser(t)
+	for name, test := range map[string]func(tab){
+		"the faults on a laptop": seeFaultsOnALaptop,
+		"a section that opens":   seeOpenedSection,
+	} {
+		t.Run(name, func(t *testing.T) { test(newTab(t, ctx, realProgram(t))) })
+	}
+}
+
+// assertInView checks that the top and the bottom of an element are on the screen, and that nothing covers them.
+func assertInView(p tab, selector string) {
+	p.Helper()
+	isInView := value[bool](p, fmt.Sprintf(`{
+		const target = %s;
+		const { x, width, top, bottom } = target.getBoundingClientRect();
+		[top + 2, bottom - 2].every((y) => target.contains(document.elementFromPoint(x + width / 2, y)));
+	}`, element(selector)))
+	assert.True(p, isInView, "%s is not in view", selector)
+}
+
+func seeFaultsOnALaptop(p tab) {
+	startNodes(p, "-n", "4", "--latency", "10ms")
+	p.do(chromedp.EmulateViewport(1366, 650))
+	p.open("show=network")
+	for sent := range 7 { // more than a page
+		p.click("#send button")
+		expectText(p, "#message-total", fmt.Sprint(sent+1))
+	}
+	p.expect("said.textContent.startsWith('Message sent')")
+	for _, selector := range []string{"#network-name", "#partition", "#crash-any", "#last-action"} {
+		assertInView(p, selector)
+	}
+
+	// The command of a user lacks the flags that address the test's network, and so has one line.
+	value[string](p, element("#last-command")+".textContent = 'gossip send-message 1 Hello'")
+	assertInView(p, "#sent button")
+}
+
+func seeOpenedSection(p tab) {
+	const last = "#settings > .group:last-of-type"
+	p.do(chromedp.EmulateViewport(1440, 900))
+	p.open(smallRun)
+	assert.Equal(p, "Comparison and seed", p.text(last+" h2"))
+	assert.Zero(p, value[float64](p, "settings.scrollTop"), "the sections that begin open do not scroll the panel")
+
+	p.click(last + " > summary")
+	assertInView(p, last+"[open]")
+
+	p.click(last + " > summary")
+	p.do(chromedp.Focus(chromedp.CSS(last + " > summary")))
+	p.press(kb.Enter)
+	assertInView(p, last+"[open]")
+}
