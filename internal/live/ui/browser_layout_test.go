@@ -18,6 +18,7 @@ func TestLongTheLayout(t *testing.T) {
 	for name, test := range map[string]func(tab){
 		"the faults on a laptop": seeFaultsOnALaptop,
 		"a section that opens":   seeOpenedSection,
+		"a low window":           seeGraphInLowWindow,
 	} {
 		t.Run(name, func(t *testing.T) { test(newTab(t, ctx, realProgram(t))) })
 	}
@@ -66,4 +67,17 @@ func seeOpenedSection(p tab) {
 	p.do(chromedp.Focus(chromedp.CSS(last + " > summary")))
 	p.press(kb.Enter)
 	assertInView(p, last+"[open]")
+}
+
+// seeGraphInLowWindow uses a full-HD screen at a zoom of 200%.
+func seeGraphInLowWindow(p tab) {
+	startNodes(p, "--seed", "7")
+	p.do(chromedp.EmulateViewport(960, 480))
+	for _, view := range []string{smallRun, "show=network"} {
+		p.open(view)
+		p.press("n")
+		p.expect("gossip.sides.every(({ view }) => view.height === stage.clientHeight)")
+		p.expect("gossip.sides.every(({ view: { y, radius } }) => Math.max(...y) - Math.min(...y) + 2 * radius > 150)")
+		assertInView(p, "#stage")
+	}
 }
