@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -19,6 +20,7 @@ func TestLongTheLayout(t *testing.T) {
 		"the faults on a laptop": seeFaultsOnALaptop,
 		"a section that opens":   seeOpenedSection,
 		"a low window":           seeGraphInLowWindow,
+		"the order of Tab":       tabThroughTheCard,
 	} {
 		t.Run(name, func(t *testing.T) { test(newTab(t, ctx, realProgram(t))) })
 	}
@@ -80,4 +82,50 @@ func seeGraphInLowWindow(p tab) {
 		p.expect("gossip.sides.every(({ view: { y, radius } }) => Math.max(...y) - Math.min(...y) + 2 * radius > 150)")
 		assertInView(p, "#stage")
 	}
+}
+
+// expectFocus waits until the first element that matches a selector has the focus.
+func expectFocus(p tab, selector string) {
+	p.Helper()
+	p.expect("document.activeElement === %s", element(selector))
+}
+
+func tabThroughTheCard(p tab) {
+	const menu = "#chosen-node"
+	pressTab := func(times int) { p.press(strings.Repeat(kb.Tab, times)) }
+	startNodes(p, "line", "-n", "4")
+	gossipCommand(p, p.options, "send-message", "1", "Hello", "--wait")
+	p.open("show=network")
+	p.do(chromedp.Focus(chromedp.CSS(menu)))
+	p.press(kb.ArrowDown + kb.ArrowDown)
+	expectText(p, "#node h2", "Node 2")
+	expectText(p, "#held-count", "1")
+
+	pressTab(1)
+	expectFocus(p, "#close-node")
+	p.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
+	expectFocus(p, menu)
+	pressTab(8) // Close, four actions, two peers, and the only path
+	expectFocus(p, "#held .paths button")
+	pressTab(1)
+	expectFocus(p, "#add-node")
+
+	p.do(chromedp.Focus(chromedp.CSS("#peers li:last-child button")))
+	p.press(kb.Enter)
+	expectText(p, "#node h2", "Node 3")
+	expectFocus(p, menu)
+
+	pressTab(3)
+	expectFocus(p, nodeButton("x"))
+	p.press(kb.Enter)
+	expectFocus(p, "#cancel")
+	p.press(kb.Tab + kb.Enter)
+	p.expect("[...%s.options].every(({ value }) => value !== '3')", element(menu))
+	expectFocus(p, menu)
+
+	p.press(kb.Home + kb.ArrowDown)
+	expectText(p, "#node h2", "Node 1")
+	p.press(kb.Tab + kb.Escape)
+	p.expect("node.hidden")
+	expectFocus(p, menu)
 }

@@ -122,6 +122,7 @@ export class NodeActions {
   async #remove(id, name) {
     const text = 'Its process ends, and the node leaves the network permanently.';
     if (await confirmAction({ title: `Remove node ${name}?`, text, action: 'Remove' })) {
+      this.panel.returnFocusFrom('node');
       await this.commands.run(['remove-node', id]);
     }
   }

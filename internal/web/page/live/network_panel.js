@@ -3,6 +3,7 @@
 import { element, find, fromHTML } from '../base/dom.js';
 import { amount, nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
+import { insertIntoTabOrder } from './network_focus.js';
 
 /** @typedef {import('./network.js').State} State */
 
@@ -101,6 +102,7 @@ export class NetworkPanel {
     this.chooser = /** @type {HTMLSelectElement} */ (find('chosen-node'));
     this.chooser.addEventListener('change', () =>
       page.choose(page.sides[0].data.ids.indexOf(Number(this.chooser.value))));
+    insertIntoTabOrder(this.chooser, find('node'));
     find('add-node').addEventListener('click', () => commands.run(['add-node']));
     find('stop-network').addEventListener('click', () => this.#stop());
   }
@@ -154,6 +156,20 @@ export class NetworkPanel {
       find('playback').scrollIntoView({ block: 'start' }); // the card follows it, and the picture stays above it
     } else if (id !== undefined) {
       find('results').scrollTo(0, 0);
+    }
+
+    this.returnFocusFrom(id === undefined ? 'node' : 'node-holds');
+  }
+
+  /**
+   * returnFocusFrom moves the keyboard's focus to the menu of the nodes, if it is on a button that will disappear. The
+   * focus of a click stays, because the menu would take the keys of the shortcuts.
+   * @param {'node' | 'node-holds'} part the whole card, or its peers and messages
+   * @returns {void}
+   */
+  returnFocusFrom(part) {
+    if (find(part).querySelector(':focus-visible')) {
+      this.chooser.focus();
     }
   }
 
