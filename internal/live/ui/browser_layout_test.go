@@ -21,6 +21,7 @@ func TestLongTheLayout(t *testing.T) {
 		"a section that opens":   seeOpenedSection,
 		"a low window":           seeGraphInLowWindow,
 		"the order of Tab":       tabThroughTheCard,
+		"numbers on a long path": numberLongPath,
 	} {
 		t.Run(name, func(t *testing.T) { test(newTab(t, ctx, realProgram(t))) })
 	}
@@ -128,4 +129,21 @@ func tabThroughTheCard(p tab) {
 	p.press(kb.Tab + kb.Escape)
 	p.expect("node.hidden")
 	expectFocus(p, menu)
+}
+
+// numberLongPath points at a path of 20 nodes, in a picture that is too large to number all nodes.
+func numberLongPath(p tab) {
+	p.open("topology=line&num-nodes=64&protocol=dedup")
+	numbers := value[string](p, `import('./picture/tags.js').then(({ paintNumbers }) => {
+		const { view } = gossip.sides[0];
+		view.pointed = [...Array(20).keys()];
+		view.pointedPath = view.pointed.map((node) => view.recording.ids[node]);
+
+		const texts = [];
+		const context = new OffscreenCanvas(1, 1).getContext('2d');
+		context.fillText = (text) => texts.push(text);
+		paintNumbers(context, view);
+		return texts.sort((a, b) => a - b).join(' ');
+	})`)
+	assert.Equal(p, "1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20", numbers)
 }

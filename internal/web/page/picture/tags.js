@@ -43,13 +43,14 @@ function ringRadius(view, node) {
  * @returns {void}
  */
 export function paintNumbers(c, view) {
-  const { x, y, time, chosen, pointed, picked, recording: { ids, messages, estimates } } = view;
+  const { x, y, time, chosen, pointed, pointedPath, picked, recording: { ids, messages, estimates } } = view;
   if (view.hasLabels && !estimates) {
     return;
   }
 
   const origins = messages.slice(view.oldest).filter(({ at }) => at <= time).map(({ origin }) => origin);
-  const ringed = [chosen, ...picked, ...pointed.length <= maxTagged ? pointed : []];
+  const tagsPointed = pointedPath.length > 0 || pointed.length <= maxTagged; // a path is read number by number
+  const ringed = [chosen, ...picked, ...tagsPointed ? pointed : []];
   const size = 12;
   for (const node of new Set([...origins, ...ringed].filter((each) => each >= 0))) {
     const reach = (ringed.includes(node) ? ringRadius(view, node) : view.radiusOf(node)) + 0.85 * size;
