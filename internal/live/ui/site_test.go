@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -32,21 +33,29 @@ func TestLongTheSite(t *testing.T) {
 	out, err := exec.CommandContext(t.Context(), "make", "-C", "../../..", "site", "SITE="+dir).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	assert.FileExists(t, filepath.Join(dir, ".nojekyll"))
+	simulator, err := os.ReadFile(filepath.Join(dir, "worker", "simulator.wasm.gz"))
+	require.NoError(t, err)
 
 	files, mayLoad := http.StripPrefix(sitePath, http.FileServer(http.Dir(dir))), make(chan struct{})
 	p := newTabFor(t, ctx, Options{}, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		assert.Equal(t, http.MethodGet, r.Method, r.URL)
 		if strings.HasSuffix(r.URL.Path, ".wasm.gz") {
+			w.Header().Set("Content-Length", strconv.Itoa(len(simulator)))
+			assert.NoError(t, http.NewResponseController(w).Flush())
 			select {
 			case <-mayLoad:
+				_, _ = w.Write(simulator) // the tab may have left the page
 			case <-r.Context().Done():
 			}
+			return
 		}
 		w.Header().Set("Content-Security-Policy", // the browser's console reports a request to another server
 			"default-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'")
 		files.ServeHTTP(w, r)
 	}))
 	p.server, p.token = p.server+sitePath, ""
+
+	waitForTheSimulator(p, len(simulator))
 
 	p.prefer("dark", "no-preference")
 	p.open("")
@@ -67,6 +76,20 @@ func TestLongTheSite(t *testing.T) {
 	p.do(chromedp.Navigate(p.server + "/?show=network")) // the site has no link to it, but older links lead there
 	p.expect("document.querySelector('#elsewhere')?.textContent.includes('gossip start-network')")
 	p.checkAccessibility()
+}
+
+// waitForTheSimulator opens the modes that need the simulator, while its download does not end.
+func waitForTheSimulator(p tab, sizeBytes int) {
+	for _, mode := range []string{"lesson&lesson=4", "simulation", "systems"} {
+		p.do(chromedp.Navigate(p.server + "/?show=" + mode))
+		expectText(p, "#busy", fmt.Sprintf("Loading the simulator (%.1f MB) …", float64(sizeBytes)/1e6))
+
+		middle := p.pointIn("#busy", 0.5)
+		assert.InDelta(p, value[float64](p, "innerWidth / 2"), middle.X, 10, mode)
+		assert.InDelta(p, value[float64](p, "innerHeight / 2"), middle.Y, 10, mode)
+		assert.Empty(p, value[[]string](p, "[...document.querySelectorAll('main :is(button, input, select)')]"+
+			".filter((control) => control.checkVisibility({ visibilityProperty: true })).map(({ id }) => id)"), mode)
+	}
 }
 
 func takeATeachersLesson(p tab) {

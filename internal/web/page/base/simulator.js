@@ -1,6 +1,7 @@
 // @ts-check
 // The back end of the static site: the routes of the program, which a worker runs as WebAssembly. The worker answers
 // one request at a time and cannot be interrupted, so canceling a long request replaces the worker.
+import { find } from './dom.js';
 
 /** @typedef {import('./backend.js').Reply} Reply */
 
@@ -130,6 +131,10 @@ async function compile() {
   if (!reply.ok) {
     throw new Error(`${reply.url} has the status ${reply.status}`);
   }
+
+  const size = Number(reply.headers.get('Content-Length')); // 0 if the host does not tell it
+  find('download-size').textContent = size > 0 ? ` (${(size / 1e6).toFixed(1)} MB)` : '';
+
   let bytes = await reply.arrayBuffer();
   if (new Uint8Array(bytes)[0] === gzipMark) { // else the host has made the browser decompress it
     bytes = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
