@@ -1,6 +1,10 @@
 // @ts-check
 // Numbers, amounts and the names of nodes as text.
 
+const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/; // the blocks of Hebrew, Arabic and related scripts
+const firstStrongIsolate = '\u2068';
+const popIsolate = '\u2069';
+
 /**
  * setText leaves the page alone if nothing changed, since this happens at each frame.
  * @param {Node} element
@@ -52,13 +56,29 @@ export function percent(count, total) {
 }
 
 /**
- * @param {string} text
- * @param {number} limit in characters
+ * isolate prepares a user's text for its place in an English one. If it is written from right to left, it gets the
+ * invisible marks that keep its punctuation on the correct side. A text with an element of its own needs none; see
+ * unicode-bidi in style.css.
+ * @param {string} text in "key = value", the key does not decide the direction of the value
  * @returns {string}
+ */
+export function isolate(text) {
+  if (!rightToLeft.test(text)) {
+    return text;
+  }
+
+  const [key] = text.match(/^\S+ = /) ?? [''];
+  return `${key}${firstStrongIsolate}${text.slice(key.length)}${popIsolate}`;
+}
+
+/**
+ * @param {string} text of a user
+ * @param {number} limit in characters
+ * @returns {string} ready to be a part of another text, see isolate
  */
 export function shorten(text, limit) {
   const characters = [...text];
-  return characters.length > limit ? `${characters.slice(0, limit - 1).join('')}…` : text;
+  return isolate(characters.length > limit ? `${characters.slice(0, limit - 1).join('')}…` : text);
 }
 
 /**
@@ -78,5 +98,5 @@ export function withFlagHelp(text) {
  * @returns {string}
  */
 export function nodeText({ ids, names }, node) {
-  return names?.[node] ? `${ids[node]} (${names[node]})` : String(ids[node]);
+  return names?.[node] ? `${ids[node]} (${isolate(names[node])})` : String(ids[node]);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // What the page says about the selected node at a moment: how it got the message, and the state of its protocol.
-import { amount, number, shortNumber } from '../base/words.js';
+import { amount, isolate, number, shortNumber } from '../base/words.js';
 import { peersOf } from '../picture/links.js';
 import { describeLinks } from '../picture/overlay.js';
 import { collectionsOf } from '../run/parts.js';
@@ -49,9 +49,9 @@ function describeDelivery(side, node) {
     return messages.length === 0 ? 'live' : t < recording.end ? 'not reached yet' : 'not reached';
   }
   const message = deliveries.message[last];
-  const name = messages.length > 1 ? messages[message].text : 'the message';
+  const name = messages.length > 1 || messages[message].key ? isolate(messages[message].text) : 'the message';
   if (deliveries.from[last] < 0 && messages[message].origin !== node) {
-    return `holds ${messages[message].key ? messages[message].text : name}`;
+    return `holds ${name}`;
   }
 
   const path = recording.path(node, t, message).map((index) => side.data.names?.[index] || recording.ids[index]);
@@ -74,7 +74,7 @@ function describeParts({ recording, t }, node) {
   const { messages, audience } = recording;
   const collections = audience.subscribes(node) ? collectionsOf(recording, node, t) : [];
   return collections.slice(-maxCollections).map(({ message, count, needed }) => {
-    const name = messages.length > 1 ? messages[message].text : 'the message';
+    const name = messages.length > 1 ? isolate(messages[message].text) : 'the message';
     return `has ${amount(count, 'part')} of ${name} (${needed} needed)`;
   }).join('\n');
 }
