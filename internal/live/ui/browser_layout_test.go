@@ -22,6 +22,7 @@ func TestLongTheLayout(t *testing.T) {
 		"a low window":           seeGraphInLowWindow,
 		"the order of Tab":       tabThroughTheCard,
 		"numbers on a long path": numberLongPath,
+		"texts in Hebrew":        readRightToLeft,
 	} {
 		t.Run(name, func(t *testing.T) { test(newTab(t, ctx, realProgram(t))) })
 	}
@@ -146,4 +147,39 @@ func numberLongPath(p tab) {
 		return texts.sort((a, b) => a - b).join(' ');
 	})`)
 	assert.Equal(p, "1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20", numbers)
+}
+
+// assertEndsOnTheLeft checks that an element shows the exclamation mark of "שלום!" to the left of the last letter.
+func assertEndsOnTheLeft(p tab, selector string) {
+	p.Helper()
+	p.expect("%s?.textContent.includes('ם!')", element(selector))
+	isOnTheLeft := value[bool](p, fmt.Sprintf(`{
+		const texts = document.createTreeWalker(%s, NodeFilter.SHOW_TEXT);
+		while (!texts.nextNode().data.includes('ם!'));
+		const [letter, mark] = ['ם', '!'].map((character) => {
+			const range = new Range();
+			range.setStart(texts.currentNode, texts.currentNode.data.indexOf(character));
+			range.setEnd(texts.currentNode, range.startOffset + 1);
+			return range.getBoundingClientRect().x;
+		});
+		mark < letter;
+	}`, element(selector)))
+	assert.True(p, isOnTheLeft, selector)
+}
+
+func readRightToLeft(p tab) {
+	startNodes(p, "line", "-n", "2")
+	p.open("show=network")
+	p.pick("#chosen-node", "2")
+	p.fill("#send input", "שלום!")
+	p.click("#send button")
+	for _, selector := range []string{"#sent", "#held", "#tense-about", ".title", "#trace h2", "#last-command"} {
+		assertEndsOnTheLeft(p, selector)
+	}
+	expectCommand(p, "#last-command", "send-message 1 'שלום!'") // a copy of it has no invisible marks
+	assert.Equal(p, "plaintext", value[string](p, "getComputedStyle(send.text).unicodeBidi"))
+
+	gossipCommand(p, p.options, "set", "greeting", "שלום!")
+	assertEndsOnTheLeft(p, "#holders")
+	assertEndsOnTheLeft(p, "#node-now")
 }

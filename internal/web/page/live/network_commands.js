@@ -1,6 +1,6 @@
 // @ts-check
 // Running commands of the gossip program, and showing the last one with its output.
-import { find } from '../base/dom.js';
+import { element, find } from '../base/dom.js';
 import { catalog } from '../catalog.js';
 
 export class Commands {
@@ -48,7 +48,9 @@ export class Commands {
    */
   show(words, output) {
     this.#count++;
-    find('last-command').textContent = this.line(words);
+    // The quoted words are the texts of users, which may be written from right to left.
+    const parts = this.line(words).split(/('[^']*')/);
+    find('last-command').replaceChildren(...parts.map((part) => element('bdi', {}, part)));
     find('said').textContent = output;
   }
 

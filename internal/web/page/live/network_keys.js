@@ -3,7 +3,7 @@
 import { maxHues } from '../base/colors.js';
 import { element, find } from '../base/dom.js';
 import { colorValues } from '../base/value_colors.js';
-import { amount } from '../base/words.js';
+import { amount, isolate } from '../base/words.js';
 
 /** @typedef {import('./network.js').Data} Data */
 /** @typedef {import('../base/value_colors.js').Message} Message */
@@ -60,7 +60,7 @@ export class SharedState {
     const name = keys[0]?.key === this.#keys[0]?.key ? this.shown?.key : keys[0]?.key;
     this.#keys = keys;
     this.box.hidden = keys.length === 0;
-    this.menu.replaceChildren(...keys.map(({ key }) => new Option(key)));
+    this.menu.replaceChildren(...keys.map(({ key }) => new Option(isolate(key), key)));
     this.menu.selectedIndex = Math.max(0, keys.findIndex(({ key }) => key === name));
     this.#listHolders();
   }
@@ -84,7 +84,7 @@ export class SharedState {
    */
   heldBy(id) {
     return this.#keys.flatMap(({ values }) => values.filter(({ ids }) => ids.includes(id)))
-      .map(({ text }) => `Holds ${text}`);
+      .map(({ text }) => `Holds ${isolate(text)}`);
   }
 
   /**
@@ -139,7 +139,7 @@ export class SharedState {
    * @returns {HTMLLIElement}
    */
   #item(value, ids) {
-    return element('li', {}, element('b', { title: value }, value), ' ',
+    return element('li', {}, element('b', { title: isolate(value) }, value), ' ',
       element('span', {}, `${ids.length} of ${amount(this.#live.length, 'node')}`), ' ',
       element('small', {}, `${ids.length > 1 ? 'Nodes' : 'Node'} ${ranges(ids)}`));
   }

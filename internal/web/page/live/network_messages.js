@@ -1,7 +1,7 @@
 // @ts-check
 // The list of the messages that the nodes hold. A click on an entry replays its message.
 import { element, find } from '../base/dom.js';
-import { number } from '../base/words.js';
+import { isolate, number } from '../base/words.js';
 import { emptyPage, PagedList, sentTime } from './network_pages.js';
 
 /** @typedef {import('./network_pages.js').Listed} Listed */
@@ -87,7 +87,7 @@ export class MessageList {
    */
   #itemOf(message) {
     const { source, text, from } = message;
-    const title = `${text}\nSent at ${sentTime(message)}. Click to replay it.`;
+    const title = `${isolate(text)}\nSent at ${sentTime(message)}. Click to replay it.`;
     const button = element('button', { value: keyOf(source), title, onclick: () => this.replay(source) },
       element('span', {}, text), ' ', element('small', {}, `from node ${from}`));
     return element('li', {}, button);

@@ -1,7 +1,7 @@
 // @ts-check
 // The controls of a running network, except those for faults.
 import { element, find, fromHTML } from '../base/dom.js';
-import { amount, nodeText } from '../base/words.js';
+import { amount, isolate, nodeText } from '../base/words.js';
 import { confirmAction } from './network_dialog.js';
 import { insertIntoTabOrder } from './network_focus.js';
 
@@ -131,7 +131,7 @@ export class NetworkPanel {
 
     find('topics').hidden = topics.length === 0;
     setOptions(find('topics').querySelector('select'),
-      [new Option('None: all nodes', ''), ...topics.map((topic) => new Option(topic, topic))]);
+      [new Option('None: all nodes', ''), ...topics.map((topic) => new Option(isolate(topic), topic))]);
     for (const menu of this.nodeMenus) {
       setOptions(menu, ids.map((id, i) =>
         Object.assign(new Option(nodeText(state, i), String(id)), { disabled: conditions[i] !== 'running' })));

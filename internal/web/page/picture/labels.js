@@ -1,6 +1,7 @@
 // @ts-check
 // The names that nodes have in a graph file, or those of their cities, beside the nodes in the picture.
 import { themes } from '../base/colors.js';
+import { isolate } from '../base/words.js';
 import { labelHeight } from './partitions.js';
 
 /** @typedef {import('./view.js').View & {recording: {names?: string[], [field: string]: any}}} NamedView */
@@ -109,5 +110,5 @@ export function paintNames(c, { names, theme }) {
   c.fillStyle = themes[theme].name;
   c.font = font;
   c.textAlign = 'center';
-  names.forEach(({ text, x, y }) => c.fillText(text, x, y + size * 0.36));
+  names.forEach(({ text, x, y }) => c.fillText(isolate(text), x, y + size * 0.36));
 }
