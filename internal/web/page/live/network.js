@@ -185,7 +185,7 @@ class LiveView {
 
     // A duplicate adds a path to a message, but causes no other report than the load.
     const copies = load ? load.deliveries + load.duplicates : this.#copies;
-    if (state || messages || recording || copies !== this.#copies) {
+    if (state || messages || keys || recording || copies !== this.#copies) {
       this.#copies = copies;
       this.showSelection();
       this.card.refresh();
