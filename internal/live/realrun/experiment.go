@@ -109,19 +109,31 @@ func (p *processes) subscriptions() map[int][]string {
 	return topics
 }
 
-// Trace makes one run of an experiment in real processes. It returns the configuration of that run, and how each
-// message spread.
-func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made runspec.Config,
-	messages []observe.Traced, err error) {
+// TracedRun is one run in real processes, with the traces of its messages.
+type TracedRun struct {
+	Config   runspec.Config
+	Run      experiment.Run
+	Messages []observe.Traced
+}
+
+// Trace makes one run of an experiment in real processes, as gossip run does, and keeps how each message spread.
+func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (traced TracedRun, err error) {
 	Prepare(d, false, o)
 	// Replace the d.Make that Prepare has set with a function that keeps the configuration and the traces.
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg runspec.Config) (experiment.Run, error) {
-		real, err := newProcesses(cfg, o).run(ctx)
-		made = cfg
-		messages = real.messages
+		p := newProcesses(cfg, o)
+		p.measuresDetection = true
+		real, err := p.run(ctx)
+
+		traced.Config = cfg
+		traced.Messages = real.messages
 		return experiment.Run{Result: real.Result}, err
 	}
 
-	_, err = d.MakeRuns(ctx, nil)
-	return made, messages, err
+	runs, err := d.MakeRuns(ctx, nil)
+	if err != nil {
+		return traced, err
+	}
+	traced.Run = *runs[0]
+	return traced, nil
 }

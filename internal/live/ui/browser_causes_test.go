@@ -156,6 +156,11 @@ func compareSeeds(p tab) {
 	assert.Equal(p, 100, value[int](p, total), "another seed keeps the results")
 	p.load(query + "&loss=0.1")
 	p.expect("!%s.checkVisibility() && %s.checkVisibility()", element(".histogram"), element("#run-seeds"))
+
+	p.load("topology=line&num-nodes=3&fault=crash 2 at 0s&metrics=t_100") // no run has a value
+	p.click("#run-seeds")
+	p.wait(element("#run-seeds") + ".hidden")
+	assert.Empty(p, shownTexts(p, "#luck-metric, .histogram"))
 }
 
 func openAMoment(p tab) {

@@ -83,11 +83,7 @@ func compareWithSimulate(p tab, query string) {
 	require.NoError(p, results.WriteText(text.Page{Writer: &printed}))
 	paragraphs := strings.Split(printed.String(), "\n\n")
 
-	var wantRows []string
-	for _, line := range strings.Split(paragraphs[1], "\n")[1:] {
-		wantRows = append(wantRows, withSingleSpaces(line))
-	}
-	assert.Equal(p, wantRows, shownFindings(p), query)
+	assert.Equal(p, printedTable(printed.String()), shownTable(p, 0), query)
 
 	wantVerdict := ""
 	if strings.HasPrefix(paragraphs[2], "The pool declared") {
@@ -101,12 +97,6 @@ func compareWithSimulate(p tab, query string) {
 }
 
 func withSingleSpaces(s string) string { return strings.Join(strings.Fields(s), " ") }
-
-// shownFindings returns the name and the value of each metric of the whole run.
-func shownFindings(p tab) []string {
-	return value[[]string](p, `[...document.querySelectorAll('#numbers code')]
-		.map((name) => name.textContent + ' ' + name.closest('tr').cells[1].textContent)`)
-}
 
 // compareTimeline compares the bars that the page has drawn with those of a plot.
 func compareTimeline(p tab, want []render.Row) {
@@ -150,6 +140,6 @@ func replayACrash(t *testing.T, ctx context.Context) {
 	p.do(chromedp.Navigate(p.server + "/?" + p.token + "show=replay"))
 	p.wait("gossip.sides.length > 0")
 	assert.Equal(p, []string{"5"}, shownTexts(p, ".timeline .member"))
-	assert.Regexp(p, `^detect_first 1\.[12]\d s, detect_dead 5\.[45]\d s, detect_last 5\.[89]\d s, `+
-		`false_suspicions 0 events, false_positives 0 events$`, strings.Join(shownFindings(p), ", "))
+	assert.Regexp(p, `^detect_first 1\.[12]\d+ s, detect_dead 5\.[45]\d+ s, detect_last 5\.[89]\d+ s, `+
+		`false_suspicions 0 events, false_positives 0 events$`, strings.Join(shownTable(p, 0), ", "))
 }

@@ -63,7 +63,7 @@ func TestLongObserver(t *testing.T) {
 	seed := value[string](p, element(".histogram button")+".title.match(/seed (\\d+)/)[1]")
 	p.click(".histogram button")
 	p.expectRun("--seed "+seed+" ", "run.seed === "+seed)
-	p.expect("document.body.textContent.includes('Die face at the end20%%')")
+	p.expect("numbers.textContent.includes('Die face die_face20%%')")
 }
 
 // countFaces returns for how many of the page's seeds gossip simulate measures each face. Index 0 is for no value.

@@ -112,7 +112,7 @@ func followAStem(p tab) {
 
 func countParts(p tab) {
 	const network = "topology=random 4&num-nodes=20&"
-	compareMetrics(p,
+	compareCoverage(p,
 		network+"protocol=shards&param=needed=3&param=shards=6",
 		network+"protocol=shards&param=needed=5&param=shards=8&loss=0.3", // only two nodes get the message
 		network+"protocol=shards&param=decoding=20ms&fault=crash 2..9 at 30ms for 5ms",

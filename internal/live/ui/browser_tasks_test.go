@@ -56,17 +56,17 @@ func chooseAnOrigin(p tab) {
 	p.checkAccessibility()
 	pickNodes(p, 2)
 	finishRun(p)
-	assert.Equal(p, "Time to delivery, on average: 23.9 ms", p.text("#look .wrong h3"))
+	assert.Equal(p, "Mean delivery time: 23.9 ms", p.text("#look .wrong h3"))
 
 	p.press("s")
 	link := p.text("#link")
 	p.do(chromedp.Navigate(link))
-	p.expect("%s?.textContent === 'Time to delivery, on average: 23.9 ms'", element("#look h3"))
+	p.expect("%s?.textContent === 'Mean delivery time: 23.9 ms'", element("#look h3"))
 
 	p.click("#step-on") // it reads "Show the answer"
 	p.expect("%s.textContent === 'The solution is node 4.'", element("#quiz-hint"))
 	p.press(kb.End)
-	assert.Equal(p, "The solution. Time to delivery, on average: 21.5 ms", p.text("#look .right h3"))
+	assert.Equal(p, "The solution. Mean delivery time: 21.53 ms", p.text("#look .right h3"))
 	assert.Equal(p, []int{1, 3, 17}, value[[]int](p, "gossip.sides[0].view.pointed"), "the nodes of the explanation")
 	assert.Contains(p, value[string](p, element("#try-it")+".href"), "from=4")
 }
@@ -87,7 +87,7 @@ func solveASavedTask(p tab) {
 	pickNodes(p, 2)
 	finishRun(p)
 	assert.Equal(p, "You chose node 2, but a saved page can play only the solution: node 4.", p.text("#quiz-hint"))
-	assert.Equal(p, "The solution. Time to delivery, on average: 21.5 ms", p.text("#look .right h3"))
+	assert.Equal(p, "The solution. Mean delivery time: 21.53 ms", p.text("#look .right h3"))
 }
 
 func drawMentionedMarks(p tab) {

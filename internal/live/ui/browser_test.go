@@ -26,10 +26,11 @@ func TestLongThePage(t *testing.T) {
 		"two protocols on one clock":            compareProtocols,
 		"the first screen":                      seeTheFirstScreen,
 		"only the keyboard":                     useOnlyTheKeyboard,
-		"packets after the last delivery":       compareWithTheCommand,
+		"packets after the last delivery":       playAllPackets,
 		"refused settings":                      openRefusedSettings,
 		"both themes at both widths":            checkThemesAndWidths,
-		"the metrics are those of simulate":     showTheSimulatorsMetrics,
+		"the coverage is that of simulate":      showTheSimulatorsCoverage,
+		"the table is that of the command":      showTheCommandsTable,
 		"a saved page plays without the server": playASavedPage,
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/text"
 	"gossip/internal/study/report"
 	"gossip/internal/web/form"
 )
@@ -53,8 +54,8 @@ func useOnlyTheKeyboard(p tab) {
 	assert.NotZero(p, value[float64](p, "gossip.player.t"), "other keys still are")
 }
 
-// compareWithTheCommand checks what the table says where it cannot agree with the command line.
-func compareWithTheCommand(p tab) {
+// playAllPackets checks a run whose nodes go on sending long after the last delivery.
+func playAllPackets(p tab) {
 	const query = "topology=random 4&num-nodes=12&protocol=rumor&param=k=40&seed=3" // it spreads for a long time
 	p.open(query)
 	p.press(kb.End)
@@ -65,15 +66,15 @@ func compareWithTheCommand(p tab) {
 	require.NoError(p, err)
 	metrics := results.Points[0].Metrics
 	packets := metrics["payload_messages"].Mean + metrics["control_messages"].Mean
-	assert.Contains(p, p.text("#remark"), fmt.Sprintf("has %v packets", packets))
+	assert.Contains(p, shownTable(p, 0), fmt.Sprintf("messages %s packets", text.Thousands(int(packets))))
 
 	// All details play the remaining packets, also in the sequence diagram.
 	const arrows = "gossip.sides[0].diagram.layout.times.length"
 	p.press("d")
 	briefEnd, briefRows := value[float64](p, "gossip.player.end"), value[int](p, arrows)
 	p.press("a" + kb.End)
-	assert.Equal(p, packets, value[float64](p, "gossip.sides[0].now.sent"))
-	assert.Empty(p, p.text("#remark"))
+	const played = "gossip.sides[0].data.packets.start.filter((at) => at <= gossip.player.t).length"
+	assert.Equal(p, packets, value[float64](p, played))
 	assert.Greater(p, value[int](p, arrows), briefRows)
 
 	p.press("a")

@@ -169,7 +169,7 @@ func copyLink(p tab) {
 func runManySeeds(p tab) {
 	p.click("#run-seeds")
 	p.wait(element("#run-seeds") + ".hidden")
-	p.pick("#luck-metric", "Time of the last delivery")
+	p.pick("#luck-metric", "Time to last delivery")
 	value[bool](p, "document.activeElement.blur() ?? true")
 	seed := value[string](p, element(".histogram button")+".title.match(/seed (\\d+)/)[1]")
 	p.click(".histogram button")

@@ -123,7 +123,7 @@ func replayAJudgedCrash(p tab) {
 	p.open("show=replay")
 	p.press(kb.End + "nn")
 	assert.Equal(p, "1 of 6 nodes", p.text(".count"))
-	assert.Regexp(p, `Longest path1 hop.*Duplicates1\s*$`, p.text("#numbers"))
+	assert.False(p, value[bool](p, "numbers.checkVisibility()"), "no command prints a table for this run")
 	assert.Equal(p, "• got the value at 7.100s from n0 after 1 hop: n0 ➜ n1\n"+
 		"• its final read lacks the value: lost in a crash", p.text("#node p"))
 }
@@ -145,8 +145,6 @@ func replayAJudgedRun(p tab) {
 	assert.Equal(p, "1 packet lost: loss 2%", p.text("#drops"))
 	assert.NotContains(p, networkSVG(p), ">lost: ", "its receiver got another copy")
 	p.checkAccessibility()
-	assert.Contains(p, p.text("#numbers"), "Longest pathat least 1 hop")
-	assert.Contains(p, p.text("#numbers"), "Time to 50%at most 8.00 s")
 	assert.Contains(p, value[string](p, "legend.innerText"), "lost packet")
 	assert.Contains(p, value[string](p, "legend.innerText"), "cut link")
 	assert.Equal(p, [][]any{{4.0, 5.0, true}}, value[[][]any](p, "gossip.sides[0].recording.brokenLinks(8e6)"))

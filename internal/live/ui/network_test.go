@@ -172,6 +172,8 @@ func TestARunInRealProcesses(t *testing.T) {
 	var r recording.Recording
 	require.NoError(t, json.Unmarshal(reply.Body.Bytes(), &r))
 	assert.Equal(t, "real processes", r.Title)
+	assert.Equal(t, "coverage", r.Findings.Metrics[0].Name, "the table of gossip run")
+	assert.NotEmpty(t, r.Findings.Metrics[0].Text)
 	assert.Len(t, r.Edges, 16)
 	assert.Len(t, r.Deliveries.Node, 8, "node 3 had it, too: it has passed it on")
 	assert.Equal(t, recording.Changes{Node: []int{2}, Peer: []int{-1}, At: []int64{100_000}, Up: []bool{false}},

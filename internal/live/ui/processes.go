@@ -23,11 +23,11 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 			WithHint("publish a message, or use the simulator")
 	}
 
-	cfg, messages, err := realrun.Trace(ctx, design,
-		realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
+	traced, err := realrun.Trace(ctx, design, realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
 	if err != nil {
 		return nil, err
 	}
+	cfg, messages := traced.Config, traced.Messages
 	if len(messages) == 0 {
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
@@ -42,7 +42,7 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	r.SetMembership(cfg.Protocol)
 	r.SetAudience(cfg.Byzantine(), cfg.Subscribers)
 
-	r.AddDesignNotes(design.Notes)
+	r.SetResult(design, traced.Run)
 	if cfg.Protocol.HasMembership() {
 		r.AddNotes("real processes record how messages spread, but no probes or suspicions")
 	}

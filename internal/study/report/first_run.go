@@ -26,10 +26,10 @@ func NewFirstRun(d *experiment.Design, run experiment.Run) FirstRun {
 	return FirstRun{New(d, made)}
 }
 
-// Notes returns the notes, without those about the values in the table.
+// Notes returns the notes, including those that explain the values in the table.
 func (f FirstRun) Notes() note.List {
 	r := f.report
-	return r.unmarked(r.notes(nil), r.pointAsTyped)
+	return r.unmarked(r.notes(r.shownMetrics()), r.pointAsTyped)
 }
 
 // Table returns the metrics that the flags name, or else the default metrics.

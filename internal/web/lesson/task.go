@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
+	"gossip/internal/study/report"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
 )
@@ -72,10 +73,7 @@ func parseGoal(goal string) (*target, error) {
 		return nil, problem.Wrap(unknownMetric(name), "goal")
 	}
 
-	label := metrics[i].Axis
-	if metrics[i].Unit == "time" { // the axis of a time lacks its noun, as in "to the last delivery"
-		label = "time " + label
-	}
+	label := report.MetricLabel(metrics[i])
 	isLowest := words[0] == "lowest"
 	return &target{Metric: name, Label: text.Capitalized(label), Unit: metrics[i].Unit, IsLowest: isLowest}, nil
 }

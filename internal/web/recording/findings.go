@@ -9,14 +9,13 @@ import (
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
 	"gossip/internal/study/report"
-	"gossip/internal/study/scenario"
 )
 
-// findings are the results of a whole run with a membership, as gossip simulate reports them. A trace file and a run
-// that is cut have only those of traceMeter.
+// findings are the results of a whole run, as gossip simulate or gossip run reports them. A trace file and a run that
+// is cut have only those of traceMeter.
 type findings struct {
 	Verdict  []string      `json:"verdict,omitempty"`  // the sentences on who believed that live members were dead
-	Metrics  []finalMetric `json:"metrics,omitempty"`  // the rows of the table, without the metrics of observers
+	Metrics  []finalMetric `json:"metrics,omitempty"`  // the rows of the table
 	Timeline *timeline     `json:"timeline,omitempty"` // nil unless each node lists all members
 
 	// FalseSuspicions is the metric false_suspicions, which the caption has even if the table lacks it.
@@ -75,36 +74,45 @@ type poolDeath struct {
 	At   int64 `json:"at"`
 }
 
-// setFindings replaces the findings of the trace with those of the report. It does nothing for a static network.
-func (r *Recording) setFindings(first report.FirstRun, run experiment.Run, setup *scenario.Setup) error {
-	if r.Members == nil {
-		return nil
-	}
+// SetResult sets the table and the notes that the command prints for the first run of a design. Call it after SetGraph
+// and PlaceInCities.
+func (r *Recording) SetResult(design *experiment.Design, run experiment.Run) {
+	first := report.NewFirstRun(design, run)
+	r.Findings = &findings{Metrics: tableOf(first, run)}
+	r.addDesignNotes(first.Notes())
+}
 
-	f := &findings{Verdict: first.Verdict(), IgnoresMessage: first.IgnoresMessage()}
+// addMemberFindings adds what the report of a simulation says about its membership. Call it after SetResult.
+func (r *Recording) addMemberFindings(design *experiment.Design, run experiment.Run) error {
+	first := report.NewFirstRun(design, run)
+	f := r.Findings
+	f.Verdict = first.Verdict()
+	f.IgnoresMessage = first.IgnoresMessage()
 	f.FalseSuspicions, _ = run.Value("false_suspicions")
-	for _, row := range first.Table() {
-		if !row.Metric.IsObserved() {
-			metric := newFinding(row.Metric, &run.Result)
-			metric.Text = row.Text
-			f.Metrics = append(f.Metrics, metric)
-		}
-	}
 
 	if r.Members.FullView {
 		members, bands, err := first.Timeline()
 		if err != nil {
 			return err
 		}
-		f.Timeline = newTimeline(members, bands, run.PoolDeaths, resultClock{roundOf(setup)})
+		f.Timeline = newTimeline(members, bands, run.PoolDeaths, resultClock{roundOf(design.Points[0].Setup)})
 	}
 
 	if f.IgnoresMessage {
 		r.AddNotes("the default message is not drawn, because the run is about the membership; " +
 			`to see it, set messages to 1 in "All settings"`)
 	}
-	r.Findings = f
 	return nil
+}
+
+// tableOf returns the rows of the table that the command prints for a run.
+func tableOf(first report.FirstRun, run experiment.Run) (rows []finalMetric) {
+	for _, row := range first.Table() {
+		metric := newFinding(row.Metric, &run.Result)
+		metric.Text = row.Text
+		rows = append(rows, metric)
+	}
+	return rows
 }
 
 func newFinding(m measure.Metric, result *measure.Result) finalMetric {

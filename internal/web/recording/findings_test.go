@@ -47,7 +47,7 @@ func TestOnlyAnIncidentIgnoresItsDefaultMessage(t *testing.T) {
 
 func TestOnlyAFullViewHasATimeline(t *testing.T) {
 	const network = "num-nodes=12&protocol=dedup&seed=1&fault=crash 2 at 1s"
-	assert.Nil(t, recordQuery(t, network).Findings)
+	assert.Nil(t, recordQuery(t, network).Findings.Timeline)
 
 	partial := recordQuery(t, network+"&membership=hyparview").Findings
 	assert.Nil(t, partial.Timeline)

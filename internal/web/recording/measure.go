@@ -7,12 +7,14 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/model/measure"
+	"gossip/internal/study/report"
 	"gossip/internal/web/form"
 )
 
 // Outcome is the result of a simulation that was not recorded. Times are in seconds, or in rounds.
 type Outcome struct {
 	Metrics map[string]float64 `json:"metrics"` // the metrics that have a finite value, by name
+	Table   []finalMetric      `json:"table"`   // the rows that gossip simulate prints
 
 	// Times and Coverage are the curve measure.DelayCurve. They are empty if the run has no messages.
 	Times    []float64 `json:"times"`
@@ -39,7 +41,8 @@ func (r Recorder) Measure(ctx context.Context, side url.Values) (Outcome, error)
 		return outcome, err
 	}
 
-	run := runs[0]
+	run := *runs[0]
+	outcome.Table = tableOf(report.NewFirstRun(design, run), run)
 	for _, metric := range measure.Metrics() {
 		value, ok := run.Value(metric.Name)
 		isFinite := !math.IsNaN(value) && !math.IsInf(value, 0)

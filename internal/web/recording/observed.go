@@ -13,7 +13,7 @@ type finalMetric struct {
 	Unit  string   `json:"unit"`  // see measure.Metric
 	Value *float64 `json:"value"` // nil if there is none, as in a run that was cut
 
-	Text string `json:"text,omitempty"` // the value as the table of gossip simulate has it; set only in findings
+	Text string `json:"text,omitempty"` // the value as the table of the command has it; set only by tableOf
 }
 
 func newFinalMetric(m measure.Metric, label, doc string, result *measure.Result) finalMetric {

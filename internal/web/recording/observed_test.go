@@ -60,6 +60,8 @@ func TestObserver(t *testing.T) {
 		recording, err := Recorder{}.Run(t.Context(), side)
 		require.NoError(t, err)
 		assert.Equal(t, []finalMetric{want}, recording.Observed)
+		assert.Equal(t, "spy_echo", recording.Findings.Metrics[0].Name)
+		assert.Equal(t, "50%", recording.Findings.Metrics[0].Text)
 		require.Len(t, recording.Curves, 1)
 		assert.Equal(t, "Spy echo", recording.Curves[0].Title)
 		assert.Equal(t, new(0.5), recording.Curves[0].Value[0])

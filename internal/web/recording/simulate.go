@@ -12,7 +12,6 @@ import (
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
-	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
 )
 
@@ -94,15 +93,18 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	}
 	recording.addCurves(charted, series)
 
-	notes := design.Notes
-	if !recording.IsCut { // a run that was cut has no results
-		first := report.NewFirstRun(design, result)
-		notes = first.Notes()
-		if err := recording.setFindings(first, result, setup); err != nil {
+	if recording.IsCut { // such a run has no result
+		recording.addDesignNotes(design.Notes)
+		recording.noteOmissions(design)
+		return recording, nil
+	}
+
+	recording.SetResult(design, result)
+	if recording.Members != nil {
+		if err := recording.addMemberFindings(design, result); err != nil {
 			return nil, err
 		}
 	}
-	recording.AddDesignNotes(notes)
 	recording.noteOmissions(design)
 	return recording, nil
 }
@@ -143,8 +145,8 @@ func recordTrace(ctx context.Context, design *experiment.Design) (_ *Recording, 
 	return recording, result, nil
 }
 
-// AddDesignNotes adds the notes that gossip simulate would print. Call it after SetGraph and PlaceInCities.
-func (r *Recording) AddDesignNotes(notes note.List) {
+// addDesignNotes adds the notes that gossip simulate would print. Call it after SetGraph and PlaceInCities.
+func (r *Recording) addDesignNotes(notes note.List) {
 	notes = notes.Without(note.Graph) // SetGraph has added that note
 	if r.InCities {
 		notes = notes.Without(note.Latency) // the map shows what the note on the cities says

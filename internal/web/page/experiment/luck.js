@@ -6,10 +6,11 @@ import { bandChart, histograms, variedMetrics } from './luck_charts.js';
 import { runsOf } from './settings.js';
 
 /** @typedef {import('../app.js').Page} Page */
+/** @typedef {import('../run/findings.js').FinalMetric} FinalMetric */
 
 /**
  * Outcome is that of measure.go, with its seed.
- * @typedef {{seed: string, metrics: Record<string, number>, times: number[], coverage: number[]}} Outcome
+ * @typedef {{seed: string, table: FinalMetric[], times: number[], coverage: number[]}} Outcome
  */
 
 const seeds = 100;
@@ -127,8 +128,9 @@ export class Luck {
     const metrics = variedMetrics(series);
     const chosen = this.#isMetricChosen && metrics.find(({ name }) => name === this.#metric.value) || metrics[0];
     this.#metric.replaceChildren(...metrics.map(({ name, label }) => new Option(label, name)));
-    this.#metric.value = chosen.name;
-    this.#histograms.replaceChildren(...histograms(series, chosen, (seed) => this.#play(seed)));
+    this.#metric.value = chosen?.name;
+    this.#metric.hidden = !chosen; // the settings may name only metrics that no run has
+    this.#histograms.replaceChildren(...chosen ? histograms(series, chosen, (seed) => this.#play(seed)) : []);
   }
 
   /**

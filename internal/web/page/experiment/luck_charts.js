@@ -3,15 +3,14 @@
 import { unitFor } from '../base/axis.js';
 import { element } from '../base/dom.js';
 import { ascending, countUntil } from '../base/search.js';
-import { amount, number, shortNumber } from '../base/words.js';
+import { amount } from '../base/words.js';
 import { range } from '../run/recording.js';
 import { Chart, cssColor } from '../stage/charts.js';
-import { observedMetrics, writeObserved } from '../stage/observed.js';
 
 /** @typedef {import('./luck.js').Outcome} Outcome */
 /** @typedef {import('../stage/side.js').Side} Side */
 /** @typedef {{side: Side, outcomes: Outcome[], shown: Outcome}} Series the runs of one side */
-/** @typedef {{name: string, label: string, write: (value: number, side: Side) => string}} Metric */
+/** @typedef {import('../run/findings.js').FinalMetric} Metric */
 
 const points = 120; // of the band
 const maxBins = 11; // each is wide enough for a finger
@@ -19,57 +18,47 @@ const bandEdges = [0.05, 0.95];
 
 /** @type {(side: Side) => number} the µs in the unit of an Outcome */
 const unitOf = ({ recording }) => recording.round || 1e6;
-/** @type {Metric['write']} */
-const time = (value, side) => side.recording.round ? amount(Number(value.toFixed(1)), 'round') : side.time(value * 1e6);
-
-/** @type {Metric[]} by their names in gossip simulate */
-const metrics = [
-  { name: 'coverage', label: 'Nodes reached', write: (value) => `${Math.floor(value * 1e4 + 1e-6) / 100}%` },
-  { name: 'detect_dead', label: 'Time to detect', write: time },
-  { name: 'false_suspicions', label: 'False suspicions', write: number },
-  { name: 'false_positives', label: 'False positives', write: number },
-  { name: 't_last', label: 'Time of the last delivery', write: time },
-  { name: 't_agree', label: 'Time until all agree', write: time },
-  { name: 'rounds', label: 'Rounds until the end', write: number },
-  { name: 'estimate', label: 'Mean estimate', write: shortNumber },
-  { name: 'messages', label: 'Packets sent', write: number },
-];
 
 /**
- * @param {number[]} sorted
+ * @template T
+ * @param {T[]} sorted
  * @param {number} fraction
- * @returns {number} the value of that rank
+ * @returns {T} the element of that rank
  */
 function quantile(sorted, fraction) {
   return sorted[Math.round(fraction * (sorted.length - 1))];
 }
 
 /**
+ * @param {Outcome} outcome
+ * @param {string} name of a metric
+ * @returns {Metric | undefined} its row in the table of the run, if it has a value there
+ */
+function rowOf({ table }, name) {
+  return table.find((row) => row.name === name && row.value !== null);
+}
+
+/**
  * @param {Outcome[]} outcomes
  * @param {string} name of a metric
- * @returns {number[]} the values of those that have one, ascending
+ * @returns {(Metric & {seed: string})[]} the rows of the runs that have a value, ascending
  */
-function valuesOf(outcomes, name) {
-  return outcomes.flatMap((outcome) => outcome.metrics[name] ?? []).sort(ascending);
+function resultsOf(outcomes, name) {
+  const withValue = outcomes.filter((outcome) => rowOf(outcome, name));
+  const results = withValue.map((outcome) => ({ ...rowOf(outcome, name), seed: outcome.seed }));
+  return results.sort((a, b) => a.value - b.value);
 }
 
 /**
  * @param {Series[]} series
- * @returns {Metric[]} those that the runs have; the ones that differ between the runs come first
+ * @returns {Metric[]} those in the tables of the runs; the ones that differ between the runs come first
  */
 export function variedMetrics(series) {
-  const all = series.flatMap(({ outcomes }) => outcomes);
-  const kinds = (/** @type {Metric} */ { name }) => Math.min(2, new Set(valuesOf(all, name)).size);
+  const rows = series.flatMap(({ outcomes }) => outcomes).flatMap(({ table }) => table);
+  const byName = Map.groupBy(rows.filter(({ value }) => value !== null), ({ name }) => name);
 
-  // The results of an incident are those of gossip simulate, which leaves out the default message.
-  const sides = series.map(({ side }) => side);
-  const isIncident = sides.every(({ data }) => data.findings?.ignores_message);
-  const declared = [...observedMetrics(sides), ...isIncident ? sides[0].data.findings.metrics : []];
-
-  /** @type {Metric[]} */
-  const ofProgram = declared.map(({ name, label, unit }) =>
-    ({ name, label, write: (value, side) => writeObserved(value, unit, side) }));
-  return [...ofProgram, ...isIncident ? [] : metrics].filter(kinds).sort((a, b) => kinds(b) - kinds(a));
+  const varies = (/** @type {Metric[]} */ all) => Number(all.some(({ value }) => value !== all[0].value));
+  return [...byName.values()].sort((a, b) => varies(b) - varies(a)).map(([first]) => first);
 }
 
 /**
@@ -116,21 +105,19 @@ export function bandChart(box, all, onseek) {
  * @returns {HTMLElement[]} one for each side that has the metric, with the same bins
  */
 export function histograms(series, metric, play) {
-  const all = valuesOf(series.flatMap(({ outcomes }) => outcomes), metric.name);
+  const all = resultsOf(series.flatMap(({ outcomes }) => outcomes), metric.name);
   const [lowest, highest] = [all[0], all.at(-1)];
   // Each bin spans equally many of the possible values, or counts and rounds would give a false pattern.
-  const gaps = all.slice(1).map((value, i) => value - all[i]).filter((gap) => gap > 1e-9);
+  const gaps = all.slice(1).map(({ value }, i) => value - all[i].value).filter((gap) => gap > 1e-9);
   const step = gaps.length > 0 ? Math.min(...gaps) : 1;
-  const width = step * Math.ceil(((highest - lowest) / step + 1) / maxBins - 1e-6);
-  const binOf = (/** @type {number} */ value) => Math.floor((value - lowest + step / 2) / width);
-  return series.filter(({ outcomes }) => valuesOf(outcomes, metric.name).length > 0).map((each) => {
-    const write = (/** @type {number} */ value) => metric.write(value, each.side);
-    const runs = each.outcomes.map(({ seed, metrics: { [metric.name]: value } }) => ({ seed, value }))
-      .filter(({ value }) => value !== undefined).sort((a, b) => a.value - b.value);
+  const width = step * Math.ceil(((highest.value - lowest.value) / step + 1) / maxBins - 1e-6);
+  const binOf = (/** @type {number} */ value) => Math.floor((value - lowest.value + step / 2) / width);
+  return series.filter(({ outcomes }) => resultsOf(outcomes, metric.name).length > 0).map((each) => {
+    const runs = resultsOf(each.outcomes, metric.name);
     const bins = Map.groupBy(runs, ({ value }) => binOf(value));
-    const median = quantile(runs.map(({ value }) => value), 0.5);
+    const median = quantile(runs, 0.5).value;
     const tallest = Math.max(...[...bins.values()].map(({ length }) => length));
-    const bars = range(0, binOf(highest) + 1).map((i) => {
+    const bars = range(0, binOf(highest.value) + 1).map((i) => {
       const bin = bins.get(i);
       if (!bin) {
         return element('span');
@@ -138,15 +125,15 @@ export function histograms(series, metric, play) {
 
       const farthest = bin[0].value < median ? bin[0] : bin.at(-1);
       const button = bar(bin.length, tallest, {
-        title: `${amount(bin.length, 'run')}; play seed ${farthest.seed}, with ${write(farthest.value)}`,
+        title: `${amount(bin.length, 'run')}; play seed ${farthest.seed}, with ${farthest.text}`,
         ariaCurrent: String(bin.some(({ seed }) => seed === each.shown.seed)), onclick: () => play(farthest.seed),
       });
 
-      const edges = new Set([write(bin[0].value), write(bin.at(-1).value)]);
+      const edges = new Set([bin[0].text, bin.at(-1).text]);
       button.dataset.values = `${amount(bin.length, 'run')}: ${[...edges].join(' to ')}`;
       return button;
     });
-    const ends = [...new Set([lowest, highest])].map((end) => element('span', {}, write(end)));
+    const ends = [...new Set([lowest.text, highest.text])].map((end) => element('span', {}, end));
     const box = element('div', { className: 'histogram side' }, element('div', { className: 'bars' }, ...bars),
       element('p', { className: 'ends' }, ...ends), element('p', { className: 'hint' }, summary(each, metric)));
     box.style.setProperty('--color', each.side.color); // the other side may have no histogram
@@ -171,14 +158,16 @@ function bar(count, tallest, properties) {
  * @param {Metric} metric
  * @returns {string}
  */
-function summary({ side, outcomes, shown }, { name, write }) {
-  const values = valuesOf(outcomes, name);
-  const [own, lacking] = [shown.metrics[name], outcomes.length - values.length];
+function summary({ outcomes, shown }, { name }) {
+  const results = resultsOf(outcomes, name);
+  const isConstant = results[0].value === results.at(-1).value;
+  const lacking = outcomes.length - results.length;
+  const own = rowOf(shown, name);
   return [
-    values[0] === values.at(-1) ? `It is ${write(values[0], side)} in ${amount(values.length, 'run')}.`
-      : `The median is ${write(quantile(values, 0.5), side)}.`,
+    isConstant ? `It is ${results[0].text} in ${amount(results.length, 'run')}.`
+      : `The median is ${quantile(results, 0.5).text}.`,
     lacking > 0 && `${amount(lacking, 'run')} had no such result.`,
-    own !== undefined && `The picture has seed ${shown.seed}, with ${write(own, side)}.`,
+    own && `The picture has seed ${shown.seed}, with ${own.text}.`,
     'Click a bar to play one of its runs.',
   ].filter(Boolean).join(' ');
 }

@@ -5,8 +5,8 @@ import { saved } from '../base/backend.js';
 import { element, find } from '../base/dom.js';
 import { amount, percent } from '../base/words.js';
 import { runsOf, withDefaults } from '../experiment/settings.js';
+import { writeMetric } from '../run/findings.js';
 import { usualSeconds } from '../run/player.js';
-import { writeObserved } from '../stage/observed.js';
 import { explanation } from './quiz.js';
 import { inline } from './text.js';
 
@@ -224,7 +224,7 @@ export class Task {
       if (value === undefined) {
         return 'none in this run';
       }
-      return isRounded ? percent(value, 1) : writeObserved(value, unit, this.page.sides[0]);
+      return isRounded ? percent(value, 1) : writeMetric(value, unit, this.page.sides[0].recording);
     });
   }
 

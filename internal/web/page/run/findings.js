@@ -1,5 +1,5 @@
 // @ts-check
-// What the program has found out about a whole run with a membership; see findings.go. The page only shows it.
+// What the program has found out about a whole run; see findings.go. The page only shows it.
 
 /** @typedef {{from: number, to: number, is_open?: boolean}} Interval it is open if the run ends first */
 
@@ -10,7 +10,7 @@
  * @property {string} doc
  * @property {string} unit
  * @property {number | null} value
- * @property {string} [text] the value as gossip simulate writes it
+ * @property {string} [text] the value as the command writes it; a trace has none
  */
 
 /**
@@ -32,6 +32,26 @@
  * @property {number} [false_suspicions]
  * @property {boolean} [ignores_message]
  */
+
+const digits = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 }).format;
+
+/**
+ * writeMetric writes a value that is in no table of a command, with the digits that such a table has.
+ * @param {number} value
+ * @param {string} unit of its metric
+ * @param {{round: number}} recording
+ * @returns {string} the value with its unit
+ */
+export function writeMetric(value, unit, { round }) {
+  if (unit === 'fraction') {
+    return `${digits(100 * value)}%`;
+  }
+  if (unit === 'time' && !round) {
+    return value < 1 ? `${digits(1000 * value)} ms` : `${digits(value)} s`;
+  }
+  const name = { time: 'rounds', value: '', ratio: '' }[unit] ?? unit;
+  return `${digits(value)} ${name}`.trim();
+}
 
 /**
  * withoutIgnoredMessage removes the message of an incident if the program says nothing about it. Its colors and its

@@ -14,12 +14,11 @@ export class JudgedRecording extends Recording {
     super({ ...data, packets, end: data.end + typical });
     this.judged = data.judged;
     this.ids = data.judged.nodes; // the page shows the program's names in place of the IDs
-    const { judged, deliveries: { node, at } } = this;
+    const { judged, deliveries: { node } } = this;
     this.reasons = new Map(judged.missing.map((missing) => [missing.node, missing]));
     this.pauses = judged.faults.filter(({ paused }) => paused.length > 0)
       .map(({ paused, from, until }) => ({ nodes: paused, from, to: until }));
     this.dropTimes = judged.drops.map((drop) => drop.at);
-    this.firstUnknown = at[judged.sources.findIndex((source) => source.unknown)] ?? Infinity;
     const flights = this.#flightsToWatch(typical);
     const margin = Math.ceil(typical / 2);
     this.start = Math.max(0, this.messages[0].at - margin);

@@ -7,7 +7,7 @@ import { marksSpreaders } from '../picture/nodes.js';
 import { phiColors } from '../picture/opinions.js';
 import { Chart } from './charts.js';
 import { curveCharts } from './curves.js';
-import { MetricsTable } from './metrics.js';
+import { showMetrics } from './metrics.js';
 import { TimelineChart } from './timeline.js';
 import { markFuture } from './track.js';
 
@@ -32,7 +32,7 @@ export class Figures {
    * @param {(t: number) => void} [seek] moves the playback to a time in µs
    */
   constructor(table, box, seek) {
-    this.table = new MetricsTable(table);
+    this.table = table;
     this.box = box;
     this.seek = seek;
     box.parentElement.prepend(this.#verdict);
@@ -47,7 +47,7 @@ export class Figures {
   show(sides, { start, end }) {
     this.#range = { start, end };
     this.#showVerdicts(sides);
-    this.table.show(sides);
+    showMetrics(this.table, sides);
     [...this.charts, this.#phiChart].forEach((old) => old?.remove());
     [this.#phiChart, this.#phiNode] = [undefined, -1];
     this.charts = [...this.#timelines(sides), ...this.#messageCharts(sides), ...this.#curveCharts(sides)];
@@ -59,7 +59,6 @@ export class Figures {
    * @returns {void}
    */
   draw(sides) {
-    this.table.draw();
     markFuture(sides[0].t);
     const node = phiSubject(sides);
     if (node !== this.#phiNode) {

@@ -33,7 +33,6 @@ export class Side {
     this.view = new View(canvas, this.recording);
     this.diagram = new Diagram(this);
     this.spread = new Spread(this.recording);
-    this.half = this.spread.timeTo(50);
     this.all = this.spread.timeTo(100);
     this.resized = new ResizeObserver(() => {
       const { offsetLeft, offsetTop, offsetWidth, offsetHeight } = this.caption;
@@ -96,19 +95,6 @@ export class Side {
     return judged ? `${(t / 1e6).toFixed(decimals)}s` : timeText(t, isExact ? 3 : 2);
   }
 
-  /**
-   * @param {number} t a moment
-   * @returns {string} how long it took until then; in a judged run, since a client submitted the value
-   */
-  duration(t) {
-    const { judged, messages, firstUnknown } = this.recording;
-    if (!judged) {
-      return this.time(t);
-    }
-    const bound = firstUnknown <= t ? 'at most ' : ''; // an arrival from an unknown sender may have been earlier
-    return bound + timeText(t - messages[0].at);
-  }
-
   draw(t) {
     this.t = t;
     this.now = this.spread.at(t);
@@ -124,7 +110,7 @@ export class Side {
   }
 }
 
-const timeText = (t, decimals = 2) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(decimals)} s`;
+const timeText = (t, decimals) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(decimals)} s`;
 
 /**
  * mapOf puts the nodes at their coordinates, on a circle if each knows all others, or else where gossip plot does.

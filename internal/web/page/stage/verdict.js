@@ -21,8 +21,8 @@ export function showVerdict(side, showValue) {
   find('verdict').textContent = verdict;
   find('verdict').classList.toggle('failed', !verdict.startsWith('valid'));
   const hasPackets = recording.packets.kind.length > 0;
-  const scope = hasPackets ? 'Only packets that name the value are shown and counted.'
-    : 'No packet is known to name the value, so none is shown or counted.';
+  const scope = hasPackets ? 'Only packets that name the value are shown.'
+    : 'No packet is known to name the value, so none is shown.';
   find('omitted').textContent = scope + (omitted && ` Not in the trace: ${omitted}.`);
   find('missing').querySelector('h2').textContent = `Why ${amount(missing.length, 'node')} ` +
     `${missing.length === 1 ? 'lacks' : 'lack'} the value`;
