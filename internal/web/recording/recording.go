@@ -58,7 +58,7 @@ type Recording struct {
 	Overlay *overlay `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
 	States  *states  `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
 
-	Findings *findings `json:"findings,omitempty"` // nil unless a simulation has a membership
+	Findings *findings `json:"findings,omitempty"` // nil for a running network, and for most traces
 
 	Estimates *estimates `json:"estimates,omitempty"` // nil unless a simulated protocol aggregates
 

@@ -1,5 +1,5 @@
 // @ts-check
-// The figures of a replayed message, as gossip trace prints them. They replace the table of the page's own metrics.
+// The figures of a replayed message, as gossip trace prints them.
 import { element, find } from '../base/dom.js';
 import { shorten } from '../base/words.js';
 
@@ -27,7 +27,6 @@ export class TraceTable {
   show(replayed) {
     const trace = replayed?.traces?.at(-1);
     this.#box.hidden = !trace;
-    find('numbers').parentElement.hidden = Boolean(trace);
     if (!trace) {
       return;
     }
