@@ -33,10 +33,10 @@ func (s *scene) showSpread(in input) {
 	}
 }
 
-// hopColor returns the color for a hop. The scale is viridis, which people with color blindness can read too. Its
-// yellow end is left out, because it is too pale on white.
+// hopColor returns the color for a hop. The scale is viridis, which people with color blindness can read too. It
+// goes from light at the origin to dark, as in the web UI. Its yellow end is left out, because it is too pale on white.
 func (s *scene) hopColor(hop int) RGB {
-	stops := [...]RGB{{0x44, 0x01, 0x54}, {0x3E, 0x4A, 0x89}, {0x24, 0x86, 0x8E}, {0x7A, 0xD1, 0x51}}
+	stops := [...]RGB{{0x7A, 0xD1, 0x51}, {0x24, 0x86, 0x8E}, {0x3E, 0x4A, 0x89}, {0x44, 0x01, 0x54}}
 	const lastStop = len(stops) - 1
 
 	// The hops from 0 to lastHop are spread evenly over the stops. Between two stops, their colors are mixed.

@@ -2,7 +2,6 @@ package render
 
 import (
 	"fmt"
-	"math"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -69,13 +68,12 @@ func TestLegendFits(t *testing.T) {
 }
 
 // Whoever sees colors in another way, or prints in gray, can still tell the hops apart.
-func TestHopsGetLighter(t *testing.T) {
+func TestHopsGetDarker(t *testing.T) {
 	s, white := scene{lastHop: 7}, RGB{0xFF, 0xFF, 0xFF}
-	before := math.Inf(1)
-	for hop := range s.lastHop + 1 {
-		now := contrast(s.hopColor(hop), white)
-		assert.Less(t, 1.14*now, before, "hop %d", hop)
-		before = now
+	assert.Greater(t, contrast(s.hopColor(0), white), 1.8, "the origin is not lost on white paper")
+
+	for hop := 1; hop <= s.lastHop; hop++ {
+		before, now := contrast(s.hopColor(hop-1), white), contrast(s.hopColor(hop), white)
+		assert.Greater(t, now, 1.14*before, "hop %d", hop)
 	}
-	assert.Greater(t, before, 1.8, "the last is not lost on white paper")
 }
