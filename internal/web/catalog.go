@@ -4,9 +4,11 @@ import (
 	"strings"
 
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
+	"gossip/topology"
 )
 
 // menus is what the page needs to offer the protocols, memberships and presets.
@@ -14,6 +16,9 @@ type menus struct {
 	Protocols   []protocolChoice   `json:"protocols"` // the protocols that spread messages
 	Memberships []membershipChoice `json:"memberships"`
 	Presets     []presetChoice     `json:"presets"`
+
+	// TopologyNames has the usual name of each kind of topology; see topology.UsualName.
+	TopologyNames map[string]string `json:"topologyNames"`
 
 	// PeriodicProtocol is a protocol that needs no standing links, that is, no permanent connections to a few peers.
 	// The page uses it if the chosen protocol needs such links and the membership has none.
@@ -74,8 +79,13 @@ func newMenus(isSite bool) menus {
 		})
 	}
 
+	m.TopologyNames = make(map[string]string)
+	for _, kind := range topology.Kinds() {
+		m.TopologyNames[kind.Name] = topology.UsualName(kind.Name)
+	}
+
 	for _, p := range scenario.Presets() {
-		settings := map[string]string{"topology": p.Topology}
+		settings := map[string]string{"topology": report.TopologyName(p.Topology)}
 		for _, f := range p.Flags {
 			settings[f.Name] = f.Value
 		}

@@ -43,7 +43,7 @@ func serveGenerated(name string, generate generator) http.HandlerFunc {
 // firstRun returns the run that the page shows first. The run is served as a file, so that the static site can play
 // it while the simulator is still loading.
 func firstRun(ctx context.Context) ([]byte, error) {
-	settings := url.Values{"topology": {"random"}, "num-nodes": {"100"}, "protocol": {"dedup"}, "seed": {"3"}}
+	settings := url.Values{"topology": {"random-regular"}, "num-nodes": {"100"}, "protocol": {"dedup"}, "seed": {"3"}}
 	run, err := recording.Recorder{}.Run(ctx, settings)
 	if err != nil {
 		return nil, err

@@ -24,6 +24,7 @@ func TestLongThePage(t *testing.T) {
 		"a later attack keeps the origin":       attackHubs,
 		"settings are steps of the history":     changeSettings,
 		"two protocols on one clock":            compareProtocols,
+		"old names of topologies":               openOldTopologyNames,
 		"the first screen":                      seeTheFirstScreen,
 		"only the keyboard":                     useOnlyTheKeyboard,
 		"packets after the last delivery":       playAllPackets,
@@ -110,6 +111,17 @@ func changeSettings(p tab) {
 	p.wait("gossip.sides[0].data.protocol === 'dedup' && command.textContent.includes('dedup')")
 	assert.False(p, value[bool](p, "fetch = () => Promise.reject(), "+change))
 	assert.Contains(p, p.text("#error"), "Cannot reach the server")
+}
+
+// openOldTopologyNames opens a link of an earlier release.
+func openOldTopologyNames(p tab) {
+	p.open("topology=random 3&right.topology=powerlaw 2")
+	assert.Equal(p, []string{"dedup, random-regular 3", "dedup, power-law 2"}, shownTexts(p, ".title"))
+	assert.Regexp(p, `(?s)simulate random-regular 3 .*simulate power-law 2 `, p.text("#command"))
+	assert.Equal(p, "random-regular", p.text("#field-topology option:checked"))
+
+	p.load("preset=ethereum&num-nodes=40")
+	assert.Contains(p, value[string](p, "document.title"), "random-regular, 40 nodes")
 }
 
 func compareProtocols(p tab) {

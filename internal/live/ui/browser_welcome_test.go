@@ -88,7 +88,7 @@ func openRefusedSettings(p tab) {
 	p.expectRun("simulate line -n 8", "adapted.textContent.includes('refused') && run.kind === 'line'")
 	p.open("topology=moebius")
 	assert.Contains(p, p.text("#error:popover-open"), "moebius")
-	p.expectRun("simulate random -n 16", "true")
+	p.expectRun("simulate random-regular -n 16", "true")
 
 	p.do(chromedp.Navigate(p.server + "/?show=replay"))
 	p.expect("error.textContent.includes('no trace file')")

@@ -47,7 +47,7 @@ func TestLongThePanelDoesNotLagBehindThePicture(t *testing.T) {
 	assert.Equal(t, []string{"/form", "/run", "/map"}, value[[]string](p, "requests"))
 	panel := value[string](p, "panelAtFirstPicture")
 	assert.Contains(t, panel, "Packet loss")
-	assert.Contains(t, panel, "gossip simulate random 3 -n 16")
+	assert.Contains(t, panel, "gossip simulate random-regular 3 -n 16")
 
 	p.open("show=systems&preset=consul-lan")
 	assert.Equal(t, []string{"/run", "/commands"}, value[[]string](p, "requests"))
@@ -56,12 +56,12 @@ func TestLongThePanelDoesNotLagBehindThePicture(t *testing.T) {
 
 // useSettings operates the controls of a simulation. It leaves two sides.
 func useSettings(p tab) {
-	p.pick(field("topology"), "random")
-	p.expectRun("random -n", "run.kind === 'random'")
+	p.pick(field("topology"), "random-regular")
+	p.expectRun("random-regular -n", "run.kind === 'random'")
 	p.slide(field("num-nodes"), 3.0/17)
 	p.expectRun("-n 16", "run.ids.length === 16")
 	p.slide(field("topology.param"), 2.0/7)
-	p.expectRun("random 4", "run.edges.length === 16 * 4")
+	p.expectRun("random-regular 4", "run.edges.length === 16 * 4")
 	p.slide(field("latency"), 0)
 	p.expectRun("--latency 1ms..4ms", "run.deliveries.at[1] <= 4000")
 	p.slide(field("loss"), 1)

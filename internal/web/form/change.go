@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/files/graphfile"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
@@ -236,7 +237,7 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 	kind, argument, _ := strings.Cut(settings.Get("topology"), " ")
 	p, _ := argumentOf(kind)
 	degree, err := strconv.Atoi(cmp.Or(argument, p.Default))
-	isRandomGraph := kind == topology.Random && err == nil
+	isRandomGraph := isRandomRegular(kind) && err == nil
 	if !isRandomGraph || membershipOf(settings) != catalog.Static {
 		return settings
 	}
@@ -247,16 +248,16 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 		return settings
 	}
 	args, _ := scenario.UsualTopology(info, sizeOf(settings))
-	return with(settings, "topology", strings.Join(args, " "))
+	return with(settings, "topology", report.TopologyName(strings.Join(args, " ")))
 }
 
 // withoutUsualTopology undoes withUsualTopology for the protocol of the first run. The usual topology is dense, and
 // most other protocols would be hard to follow on it. If there is a second run, nothing changes.
 func withoutUsualTopology(settings url.Values) url.Values {
 	// The topology is the usual one if withUsualTopology would choose it in place of a sparse graph.
-	sparse := with(settings, "topology", topology.Random+" 4")
+	sparse := with(settings, "topology", topology.UsualName(topology.Random)+" 4")
 	usual := withUsualTopology(sparse, protocolOf(settings))
-	hasUsualTopology := usual.Get("topology") == settings.Get("topology")
+	hasUsualTopology := topologyOf(usual) == topologyOf(settings)
 
 	hasSecondRun := len(Sides(settings)) > 1
 	if hasSecondRun || !hasUsualTopology || Check(sparse) != nil {
@@ -268,7 +269,7 @@ func withoutUsualTopology(settings url.Values) url.Values {
 // withTopology chooses a topology, removes the flags of the former topology, and adapts the number of nodes.
 func withTopology(settings url.Values, value string) url.Values {
 	changed := without(settings, graphFlags()...)
-	changed.Set("topology", value)
+	changed.Set("topology", report.TopologyName(value))
 
 	if strings.HasPrefix(value, topology.File+" ") {
 		if needsLargestComponent(value) {

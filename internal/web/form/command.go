@@ -31,7 +31,7 @@ func commandWords(side url.Values) []string {
 	}
 
 	words := []string{Program(), command}
-	for _, word := range scenario.SplitTopology(side.Get("topology")) {
+	for _, word := range scenario.SplitTopology(topologyOf(side)) {
 		words = append(words, text.ShellWord(word))
 	}
 	return words

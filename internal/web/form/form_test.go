@@ -82,19 +82,20 @@ func TestAChangeAdaptsOtherSettings(t *testing.T) {
 	}{
 		{"num-nodes=2000", Change{"topology", "torus"}, "topology=torus&num-nodes=2025", "now has 2,025 nodes"},
 		{"num-nodes=10000", Change{"topology", "full"}, "topology=full&num-nodes=400", "now has 400 nodes"},
-		{"topology=random 20&num-nodes=100", Change{"num-nodes", "8"}, "topology=random 7&num-nodes=8", "random 7"},
-		{"num-nodes=100", Change{"protocol", "gossipsub"}, "num-nodes=100&protocol=gossipsub&topology=random 20",
-			"random 20"},
-		{"topology=torus&num-nodes=25", Change{"topology", "random"}, "topology=random&num-nodes=25", ""},
+		{"topology=random 20&num-nodes=100", Change{"num-nodes", "8"}, "topology=random-regular 7&num-nodes=8",
+			"random-regular 7"},
+		{"num-nodes=100", Change{"protocol", "gossipsub"},
+			"num-nodes=100&protocol=gossipsub&topology=random-regular 20", "random-regular 20"},
+		{"topology=torus&num-nodes=25", Change{"topology", "random"}, "topology=random-regular&num-nodes=25", ""},
 		{"topology=random", Change{"num-nodes", "5"}, "topology=random&num-nodes=5", ""},
-		{"topology=random 4&num-nodes=25", Change{"topology.param", "3"}, "topology=random&num-nodes=25", ""},
+		{"topology=random 4&num-nodes=25", Change{"topology.param", "3"}, "topology=random-regular&num-nodes=25", ""},
 		{"topology=random&num-nodes=99", Change{"protocol", "gossipsub"},
-			"num-nodes=99&protocol=gossipsub&topology=random 20", "random 20"},
+			"num-nodes=99&protocol=gossipsub&topology=random-regular 20", "random-regular 20"},
 		{"topology=grid 4", Change{"topology.param", "square"}, "topology=grid", ""},
 		{"topology=grid 50&num-nodes=100", Change{"num-nodes", "8"}, "topology=grid 8&num-nodes=8", "grid 8"},
 		{"topology=grid", Change{"protocol", "gossipsub"}, "topology=grid&protocol=gossipsub", ""},
 		{"protocol=gossipsub&topology=random 20&num-nodes=100", Change{"protocol", "rumor"},
-			"protocol=rumor&topology=random 4&num-nodes=100", "random 4"},
+			"protocol=rumor&topology=random-regular 4&num-nodes=100", "random-regular 4"},
 		{"topology=full", Change{"protocol", "flood"}, "topology=full&protocol=flood", ""},
 		{"right.protocol=flood", Change{"protocol", "flood"}, "protocol=flood&right.protocol=dedup", ""},
 		{"membership=swim&fault=crash 1 node at 1s", Change{"membership", "static"}, "", "Removed the fault"},
@@ -121,7 +122,7 @@ func TestAChangeAdaptsOtherSettings(t *testing.T) {
 		{"preset=ethereum&num-nodes=100&latency=world", Change{"latency.source", "5ms..20ms"},
 			"preset=ethereum&num-nodes=100", ""},
 		{"preset=ethereum&num-nodes=100", Change{"preset", ""},
-			"topology=random 20&protocol=gossipsub&num-nodes=100", ""},
+			"topology=random-regular 20&protocol=gossipsub&num-nodes=100", ""},
 		{"param=k=3&loss=5%", Change{}, "loss=5%", ""},
 	} {
 		after, notes, err := Apply(parse(t, test.before), test.change)
@@ -188,9 +189,9 @@ func TestAChangedGraphFileIsReadAgain(t *testing.T) {
 
 func TestCommands(t *testing.T) {
 	assert.Equal(t, []string{
-		"gossip simulate random 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' " +
+		"gossip simulate random-regular 3 -n 16 --protocol rumor --param k=2 --fault 'crash 30% at 0s' " +
 			"--signed --seed 3 --runs 1",
-		"gossip run random 3 -n 16 --protocol rumor --param k=2 --signed=false --seed 3 --runs 1",
+		"gossip run random-regular 3 -n 16 --protocol rumor --param k=2 --signed=false --seed 3 --runs 1",
 	}, Commands(parse(t, "protocol=rumor&param=k=2&fault=crash 30% at 0s&signed=true&"+
 		"right.processes=true&right.fault=&right.signed=false")))
 }

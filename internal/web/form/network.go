@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"gossip/internal/base/text"
+	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
@@ -43,7 +44,8 @@ func (d describer) topologyMenu() Control {
 	var options []Option
 	for _, kind := range topology.Kinds() {
 		if kind.Name != topology.File {
-			options = append(options, Option{Value: kind.Name, Label: kind.Name, Doc: sentence(kind.Summary)})
+			label := topology.UsualName(kind.Name)
+			options = append(options, Option{Value: kind.Name, Label: label, Doc: sentence(kind.Summary)})
 		}
 	}
 
@@ -155,10 +157,20 @@ func alternatives(settings url.Values) []topology.Spec {
 
 // topologyText formats a spec as TOPOLOGY [PARAM].
 func topologyText(spec topology.Spec) string {
+	name := topology.UsualName(spec.Kind)
 	if p, has := argumentOf(spec.Kind); has && spec.Values[p.Name] > 0 {
-		return fmt.Sprintf("%s %v", spec.Kind, spec.Values[p.Name])
+		return fmt.Sprintf("%s %v", name, spec.Values[p.Name])
 	}
-	return spec.Kind
+	return name
+}
+
+// topologyOf returns the setting topology, with the usual name of its kind.
+func topologyOf(settings url.Values) string { return report.TopologyName(settings.Get("topology")) }
+
+// isRandomRegular reports whether a name is a spelling of topology.Random.
+func isRandomRegular(name string) bool {
+	kind, _ := topology.Lookup(name)
+	return kind.Name == topology.Random
 }
 
 // argumentOf returns the positional parameter of a kind of topology, and whether it has one.
@@ -174,8 +186,9 @@ func argumentOf(name string) (topology.Param, bool) {
 // withArgument sets the topology to a kind with its argument. It omits the default degree of a random graph, because
 // only then does the graph exist for any number of nodes.
 func withArgument(settings url.Values, kind, argument string) url.Values {
+	kind = topology.UsualName(kind)
 	p, _ := argumentOf(kind)
-	isDefaultDegree := kind == topology.Random && argument == p.Default
+	isDefaultDegree := isRandomRegular(kind) && argument == p.Default
 	if isDefaultDegree || argument == squareGrid {
 		return with(settings, "topology", kind)
 	}

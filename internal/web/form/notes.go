@@ -23,7 +23,7 @@ func describeChanges(before, after url.Values, changedByUser string) (notes []st
 	if name := membershipOf(after); name != membershipOf(before) {
 		note("membership", "The membership is now %s, because %s needs permanent links.", name, protocolOf(after))
 	}
-	if graph := after.Get("topology"); graph != before.Get("topology") {
+	if graph := topologyOf(after); graph != topologyOf(before) {
 		note("topology", "The topology is now %s, to suit this choice.", graph)
 	}
 	if n := sizeOf(after); n != sizeOf(before) {

@@ -137,7 +137,7 @@ func exists(path string) bool {
 // AddPageDefaults adds the defaults that the page would add to the settings; see withDefaults in
 // page/experiment/settings.js. This way, a lesson is checked with the same run that the page shows.
 func AddPageDefaults(settings url.Values) {
-	defaults := map[string]string{"topology": "random", "num-nodes": "16", "protocol": "dedup", "seed": "3"}
+	defaults := map[string]string{"topology": "random-regular", "num-nodes": "16", "protocol": "dedup", "seed": "3"}
 
 	preset, err := scenario.LookupPreset(settings.Get("preset"))
 	if err == nil { // there is a preset; an unknown one is reported when the run is made

@@ -6,7 +6,7 @@ import { catalog } from '../catalog.js';
 // What belongs to the page and is no flag.
 const looks = ['theme', 'projector', 'keys', 'diagram', 'details'];
 const ownNames = ['show', 'lesson', 'step', 'picks', 'at', 'node', 'value', ...looks];
-const defaults = { topology: 'random', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
+const defaults = { topology: 'random-regular', 'num-nodes': '16', protocol: 'dedup', seed: '3' };
 const presetNodes = '100'; // the default is too small for the topologies of real systems
 
 // looksOf returns the settings that only say how the page looks.
@@ -49,8 +49,23 @@ function membershipOf(settings) {
   return settings.get('membership') ?? presetOf(settings).membership ?? 'static';
 }
 
+/**
+ * @param {string} topology a kind, and perhaps its argument, such as "powerlaw 2"
+ * @returns {string} the same with the usual name of the kind, such as "power-law 2"
+ */
+function withUsualName(topology) {
+  const [kind, ...rest] = topology.split(' ');
+  const continuesName = /^[a-z]/i.test(rest[0] ?? ''); // as in "random regular"
+  const isKnown = Object.hasOwn(catalog.topologyNames, kind);
+  return isKnown && !continuesName ? [catalog.topologyNames[kind], ...rest].join(' ') : topology;
+}
+
 export function withDefaults(query) {
   const settings = new URLSearchParams(query);
+  for (const name of ['topology', 'right.topology'].filter((each) => settings.has(each))) {
+    settings.set(name, withUsualName(settings.get(name)));
+  }
+
   const wanted = settings.get('preset') ? { ...defaults, 'num-nodes': presetNodes } : defaults;
   const missing = fitTo(membershipOf(settings), Object.entries(wanted))
     .filter(([name]) => !settings.get(name) && !presetOf(settings)[name]);

@@ -2,6 +2,7 @@
 import { ask } from '../base/backend.js';
 import { element } from '../base/dom.js';
 import { amount } from '../base/words.js';
+import { catalog } from '../catalog.js';
 import { placeInWorld, placeOnEarth } from '../picture/geo.js';
 import { circle, rings } from '../picture/rings.js';
 import { isComplete, isDense, packetMarks, selectMarks } from '../picture/selection.js';
@@ -25,7 +26,8 @@ export class Side {
   constructor(data) {
     this.data = data;
     this.recording = data.judged ? new JudgedRecording(data) : new Recording(data);
-    this.about = `${data.topology ?? data.kind}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
+    const topology = data.topology ?? catalog.topologyNames[data.kind] ?? data.kind;
+    this.about = `${topology}, ${amount(data.ids.length, 'node')}, seed ${data.seed}`;
     const canvas = element('canvas', { role: 'img', tabIndex: 0 });
     this.texts = new Caption(this, canvas);
     this.caption = this.texts.box;
