@@ -163,7 +163,7 @@ doc: ## update the generated tables of the manual, and the output that it shows
 	$(TEST) -timeout 30m -run '^Test(Readme|LongManual)$$' ./internal/test/e2e -update
 
 .PHONY: animation
-animation: ## record the picture of the README from the web UI; needs Chromium
+animation: ## record the pictures of the web UI in the README and the guide; needs Chromium
 	$(TEST) -count=1 -run '^TestRecordTheAnimation$$' ./internal/live/ui -animation '$(abspath doc/guides/web-ui.gif)'
 
 .PHONY: man

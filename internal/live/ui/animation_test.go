@@ -12,6 +12,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -25,7 +26,8 @@ var animationPath = flag.String("animation", "", "file to which TestRecordTheAni
 const seek = `((player, fraction) => player.go(player.pace?.after(0, fraction * player.pace.secondsAt(player.end)) ??
 	fraction * Math.min(player.end, player.quietFrom)) ?? true)(gossip.player, %v)`
 
-// TestRecordTheAnimation makes the picture of the README; see make animation.
+// TestRecordTheAnimation makes the GIF of the README, and saves its first frame as a PNG file for the guide; see make
+// animation.
 func TestRecordTheAnimation(t *testing.T) {
 	if *animationPath == "" {
 		t.Skip("only make animation runs this")
@@ -47,6 +49,10 @@ func TestRecordTheAnimation(t *testing.T) {
 	var file bytes.Buffer
 	require.NoError(t, gif.EncodeAll(&file, &gif.GIF{Image: differences(f.frames), Delay: f.delays}))
 	require.NoError(t, os.WriteFile(*animationPath, file.Bytes(), 0o644))
+
+	file.Reset()
+	require.NoError(t, png.Encode(&file, f.frames[0]))
+	require.NoError(t, os.WriteFile(strings.TrimSuffix(*animationPath, ".gif")+".png", file.Bytes(), 0o644))
 }
 
 // film collects screenshots of a tab.
@@ -66,6 +72,13 @@ func (f *film) shoot(stays time.Duration) {
 	f.delays = append(f.delays, int(stays/(10*time.Millisecond)))
 }
 
+// beginWithLastFrame repeats the latest frame before all others.
+func (f *film) beginWithLastFrame() {
+	last := len(f.frames) - 1
+	f.frames = slices.Insert(f.frames, 0, f.frames[last])
+	f.delays = slices.Insert(f.delays, 0, f.delays[last])
+}
+
 // recordPlayback shoots the run of the page from its start to its end.
 func (f *film) recordPlayback(frames int) {
 	for i := range frames + 1 {
@@ -80,6 +93,7 @@ func (f *film) recordLiveNetwork() {
 	startNodes(f.tab, "--seed", "7", "--latency", "10ms")
 	f.open("show=network")
 	f.recordMessage("Hello World", "1")
+	f.beginWithLastFrame() // a viewer that does not play the GIF shows only its first frame
 
 	f.click("#to-present")
 	f.expect("document.documentElement.matches('.resting') && gossip.sides[0].data.messages === null")
