@@ -109,8 +109,8 @@ func compareReplay(p tab, message string) {
 		default:
 			printed := gossipCommand(p, p.options, "get-messages", strconv.Itoa(id))
 			first := submatches("• "+message+"\n  ↳ (.*)", printed)[0]
-			assert.Equal(p, first, value[string](p, fmt.Sprintf(
-				"gossip.sides.map(({ recording: r, t }) => r.path(%d, t, 0).map((i) => r.ids[i]).join(' ➜ '))[0]", index)))
+			const path = "gossip.sides.map(({ recording: r, t }) => r.path(%d, t, 0).map((i) => r.ids[i]))[0]"
+			assert.Equal(p, first, value[string](p, fmt.Sprintf(path+".join(' ➜ ')", index)))
 			assert.Regexp(p, fmt.Sprintf("after %d hops?$", strings.Count(first, "➜")), p.text("#node p"))
 		}
 	}

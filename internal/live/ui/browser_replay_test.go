@@ -102,7 +102,8 @@ func replayAfterEachChange(p tab) {
 		{atNode(5, "x"), "remove-node 5", map[int]string{1: "restarted", 2: "restarted", 4: "crashed", 5: "removed"}},
 	} {
 		step.act()
-		p.expect("%s.textContent.includes(%q) && said.textContent !== 'Running…'", element("#last-command"), step.command)
+		p.expect("%s.textContent.includes(%q)", element("#last-command"), step.command)
+		p.expect("said.textContent !== 'Running…'")
 
 		got := reloadAndReplay(p)
 		after := "after " + step.command

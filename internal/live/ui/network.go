@@ -75,7 +75,7 @@ type follower struct {
 
 	surveyedAt time.Time           // when the last survey ended
 	present    presentNetwork      // the network at the last survey
-	resting    recording.Recording // its recording without messages
+	resting    recording.Recording // a recording of that network, without messages
 	running    int                 // the number of running nodes at the last survey
 	latency    time.Duration       // the longest latency of the links
 

@@ -13,7 +13,7 @@ import (
 
 // presentNetwork is what is known of a running network after a survey.
 type presentNetwork struct {
-	record  record.Network // with the peers and topics of the survey
+	record  record.Network // the record with the peers and topics of the survey
 	nodes   []cluster.NodeInfo
 	history *faultHistory
 }
@@ -22,7 +22,7 @@ type presentNetwork struct {
 // former ones.
 type pastNetwork struct {
 	record record.Network     // the present record with the faults of the past
-	nodes  []cluster.NodeInfo // ascending by ID; without the nodes that were added later
+	nodes  []cluster.NodeInfo // the nodes, ascending by ID, without those that were added later
 
 	// fates says by ID what has happened since to the nodes that can no longer report their events.
 	fates map[int]string

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"fmt"
 	"math"
 	"net/http"
 	"slices"
@@ -43,7 +44,7 @@ func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64)
 	setTopic(&r.Recording, messages[0].Topic, rec)
 	addTraced(&r.Recording, messages, startNS, rec.LongestLatency())
 	if len(r.Removed) > 0 {
-		r.AddNotes("a dashed node no longer reports its copies, so the figures leave it out, and its times are estimates")
+		r.AddNotes("a dashed node reports no copies, so the figures leave it out, and its times are estimates")
 	}
 
 	for _, m := range messages { // addTraced has sorted them
@@ -129,7 +130,8 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 
 	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)
 	if len(late) > 0 {
-		row := []string{"Caught up later", textPage(rec).NodeList(late) + " (from +" + text.ShortTime(catchUp) + ")"}
+		who := fmt.Sprintf("%s (from +%s)", textPage(rec).NodeList(late), text.ShortTime(catchUp))
+		row := []string{"Caught up later", who}
 		shown.Traces[0].Rows = slices.Insert(shown.Traces[0].Rows, 1, row) // after the coverage
 		shown.AddNotes("the replay and its figures end before the catch-up, which gossip trace includes")
 	}

@@ -75,7 +75,7 @@ func TestAFaultIsKnownUntilItWasLastSeen(t *testing.T) {
 func TestWhenACatchUpBegins(t *testing.T) {
 	const ms = time.Millisecond
 	for name, test := range map[string]struct {
-		deliveries []time.Duration // at the nodes 1, 2 and so on
+		deliveries []time.Duration // the times at the nodes 1, 2 and so on
 		started    time.Duration   // the start of the process of node 3
 		want       time.Duration
 	}{
