@@ -20,6 +20,8 @@ func testLiveNetwork(t *testing.T, ctx context.Context) {
 	t.Run("keys", func(t *testing.T) { followRealValues(newTab(t, ctx, realProgram(t))) })
 	t.Run("later changes", func(t *testing.T) { replayAfterEachChange(newTab(t, ctx, realProgram(t))) })
 	t.Run("healed faults", func(t *testing.T) { replayAfterHealing(newTab(t, ctx, realProgram(t))) })
+	t.Run("a membership", func(t *testing.T) { replayWithAMembership(t, ctx) })
+	t.Run("a dashed node", func(t *testing.T) { leaveOutADashedNode(newTab(t, ctx, realProgram(t))) })
 	t.Run("a late node", func(t *testing.T) { markALateNode(newTab(t, ctx, Options{})) })
 	t.Run("the present", func(t *testing.T) { showThePresent(t, ctx) })
 	t.Run("a chosen replay", func(t *testing.T) { keepChosenReplay(newTab(t, ctx, realProgram(t))) })
@@ -99,6 +101,8 @@ func keepChosenReplay(p tab) {
 	p.expect("%s", element(entry("color = red, delivered late")))
 	assert.Equal(p, written, p.text("#tense-about"))
 	assert.True(p, value[bool](p, "gossip.player.playing"))
+	p.click(entry("color = red, delivered late"))
+	expectText(p, "figcaption .title", "Catch-up: color = red")
 
 	value[bool](p, "gossip.player.pause() ?? true")
 	gossipCommand(p, o, "set", "color", "blue", "--node", "2")

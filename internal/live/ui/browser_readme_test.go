@@ -97,7 +97,7 @@ func compareReplay(p tab, message string) {
 	shown := value[string](p, "[...trace.querySelectorAll('th, td')].map((cell) => cell.textContent).join(' ')")
 	assert.Equal(p, strings.Fields(figures), strings.Fields(shown))
 	assert.False(p, value[bool](p, "numbers.checkVisibility()"), "the page has no figures of its own")
-	assert.Equal(p, "15 of 15 live nodes", p.text(".count"))
+	assert.Equal(p, "15 of 15 reporting nodes", p.text(".count"))
 
 	for index, id := range value[[]int](p, "gossip.sides[0].data.ids") {
 		value[bool](p, fmt.Sprintf("gossip.choose(%d) ?? true", index))

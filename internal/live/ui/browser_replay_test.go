@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -174,6 +175,42 @@ func showThePresent(t *testing.T, ctx context.Context) {
 	p.expect("%s.checkVisibility({ visibilityProperty: true })", element("#tense-name"))
 	end()
 	p.expect("!offline.hidden && !%s.checkVisibility({ visibilityProperty: true })", element("#tense-name"))
+}
+
+// replayWithAMembership replays a message while the views of the nodes change.
+func replayWithAMembership(t *testing.T, ctx context.Context) {
+	p := newTab(t, ctx, realProgram(t))
+	startNodes(p, "-n", "4", "--membership", "swim", "--protocol", "antientropy", "--latency", "10ms")
+	gossipCommand(p, p.options, "send-message", "1", "Hello", "--wait")
+	gossipCommand(p, p.options, "fault", "partition 1,2")
+	p.open("show=network")
+	expectText(p, "#message-total", "1")
+	p.click("#sent button")
+	p.expect("gossip.player.playing && gossip.sides[0].data.traces")
+
+	assert.Empty(p, value[[][]int](p, "gossip.sides[0].recording.members.links()"), "the former links are unknown")
+	assert.NotContains(p, p.text("#legend"), "suspected")
+
+	value[bool](p, "gossip.player.pause() ?? true")
+	listen(t, p.options)("state", func(s networkState) bool {
+		firstDead := slices.Index(s.Members.What, "dead") // the opinion of the first node
+		return firstDead >= 0 && len(s.Members.Others[firstDead]) > 0
+	})
+	assert.Equal(p, "Replay", p.text("#tense-name"), "new opinions do not close the replay")
+}
+
+// leaveOutADashedNode removes the node that got a message last. Its time is only an estimate.
+func leaveOutADashedNode(p tab) {
+	startNodes(p, "circular", "-n", "4", "--latency", "10ms")
+	gossipCommand(p, p.options, "send-message", "1", "Hello", "--wait")
+	p.open("show=network")
+	p.pick("#chosen-node", "2")
+	p.expect("document.querySelectorAll('#held .paths button').length === 2") // one copy has come through node 3
+	gossipCommand(p, p.options, "remove-node", "3")
+
+	replayed := reloadAndReplay(p)
+	assert.Equal(p, map[int]string{3: "removed"}, replayed.Dashed)
+	assert.Equal(p, max(replayed.Times[2], replayed.Times[4]), value[int](p, "gossip.sides[0].all"), "All reached")
 }
 
 // markALateNode simulates a line whose last node is paused for a long time.

@@ -191,7 +191,7 @@ func (f *follower) trace(ctx context.Context, messages []burstMessage, start int
 		all = append(all, traced)
 	}
 
-	for _, ofOneTopic := range splitByTopic(all) {
+	for _, ofOneTopic := range splitByTopic(preferNew(all, start)) {
 		f.send("recording", newReplay(f.present, ofOneTopic, start))
 	}
 }

@@ -84,3 +84,17 @@ func dropArrivalsFrom(m *observe.Traced, from time.Duration) (late []int) {
 	}
 	return late
 }
+
+// preferNew returns the messages of a burst without those that were sent before it, unless it has no others. A catch-up
+// and a new message would share a clock that suits neither. startNS is the start of the burst, in Unix ns.
+func preferNew(messages []observe.Traced, startNS int64) []observe.Traced {
+	isOld := func(m observe.Traced) bool {
+		return m.AcceptedNS < startNS-int64(longestPause(0, true)) // the origin reports a moment after it accepts
+	}
+
+	fresh := slices.DeleteFunc(slices.Clone(messages), isOld)
+	if len(fresh) == 0 {
+		return messages
+	}
+	return fresh
+}

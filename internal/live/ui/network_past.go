@@ -6,7 +6,6 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/core/wire"
 	"gossip/internal/model/fault"
 	"gossip/internal/web/recording"
 )
@@ -18,8 +17,8 @@ type presentNetwork struct {
 	history *faultHistory
 }
 
-// pastNetwork is a running network at the time of a replay. It has the present links, because nothing records the
-// former ones.
+// pastNetwork is a running network at the time of a replay. Nothing records former links or views, so it has the
+// present links of a static network, and no views of a membership.
 type pastNetwork struct {
 	record record.Network     // the present record with the faults of the past
 	nodes  []cluster.NodeInfo // the nodes, ascending by ID, without those that were added later
@@ -98,7 +97,7 @@ func fateOf(node cluster.NodeInfo, present record.Network, atNS int64, isOnPath 
 	return ""
 }
 
-// forgetPresentViews removes what the nodes report about their present: their opinions of other members, and the
+// forgetPresentViews removes what the nodes report about their present: the views of their membership, and the
 // broken links that no crash or partition of the past explains.
 func (p *pastNetwork) forgetPresentViews() {
 	isDead := make(map[int]bool)
@@ -108,10 +107,7 @@ func (p *pastNetwork) forgetPresentViews() {
 
 	for i := range p.nodes {
 		node := &p.nodes[i]
-		if node.Members != nil {
-			node.Members = new(wire.MemberSummary)
-		}
-
+		node.Members = nil
 		node.Down = nil
 		for _, peer := range p.record.Peers(node.ID) {
 			if peer.Separated || isDead[peer.ID] {

@@ -129,6 +129,8 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 	late := dropArrivalsFrom(&traced, catchUp)
 
 	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)
+	isDashed := func(id int) bool { return slices.Contains(shown.Removed, slices.Index(shown.IDs, id)) }
+	late = slices.DeleteFunc(late, isDashed) // the earlier process of such a node may have had the message in time
 	if len(late) > 0 {
 		who := fmt.Sprintf("%s (from +%s)", textPage(rec).NodeList(late), text.ShortTime(catchUp))
 		row := []string{"Caught up later", who}

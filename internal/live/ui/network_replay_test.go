@@ -49,13 +49,13 @@ func TestThePastHasOnlyTheEarlierFaultsAndNodes(t *testing.T) {
 	assert.Equal(t, []recording.Partition{{Sides: []int{0, 1, 0, 0, 0, 0, 0, 0, 0}}}, r.Partitions)
 }
 
-func TestThePastHasNoOpinionsOfThePresent(t *testing.T) {
+func TestThePastHasNoViewsOfThePresent(t *testing.T) {
 	now := presentNetwork{record.Network{Membership: "swim", StartNodes: 2}, []cluster.NodeInfo{
 		{ID: 1, State: cluster.NodeRunning, Peers: []int{2}, Members: &wire.MemberSummary{Dead: []int{2}}},
 		{ID: 2, State: cluster.NodeDead},
 	}, new(faultHistory)}
 	past := now.during(period{}, witnesses{onPaths: []int{2}})
-	assert.Equal(t, [][]int{{2}, nil, nil, nil}, past.recording().Members.Others)
+	assert.Empty(t, past.recording().Members.Others)
 }
 
 func TestAFaultIsKnownUntilItWasLastSeen(t *testing.T) {
@@ -95,6 +95,14 @@ func TestWhenACatchUpBegins(t *testing.T) {
 		nodes := []cluster.NodeInfo{{ID: 3, Status: wire.Status{StartedNS: int64(test.started)}}}
 		assert.Equal(t, test.want, catchUpStart(m, nodes, 0, 2*time.Second), name)
 	}
+}
+
+func TestANewMessageIsReplayedWithoutACatchUpBeforeIt(t *testing.T) {
+	const start = int64(time.Hour)
+	old := observe.Traced{Text: "old", AcceptedNS: start - int64(5*time.Second)}
+	fresh := observe.Traced{Text: "new", AcceptedNS: start + int64(time.Second)}
+	assert.Equal(t, []observe.Traced{fresh}, preferNew([]observe.Traced{old, fresh}, start))
+	assert.Equal(t, []observe.Traced{old}, preferNew([]observe.Traced{old}, start))
 }
 
 func TestAReplayEndsBeforeACatchUp(t *testing.T) {

@@ -33,6 +33,7 @@ import { TraceTable } from './network_trace.js';
  * @property {import('./network_trace.js').Trace[]} [traces] one for each message; absent if values spread
  * @property {number} end
  * @property {boolean} [isOfRunningNetwork] set by the page
+ * @property {boolean} [isCatchUp] set by the page
  * @property {string} [topic]
  * @property {{others?: unknown[], what: string[], standing_links: boolean}} [members]
  * @property {{x: number[], y: number[]}} [map]

@@ -11,6 +11,7 @@ import { Places } from './network_places.js';
 const root = document.documentElement;
 const maxTitle = 32; // characters
 const maxWrites = 5; // entries in the list of the replays of values
+const deliveredLate = 'delivered late';
 
 const markup = `
   <div id="tense">
@@ -24,7 +25,8 @@ export class Stage {
   #replayed;
   /** @type {Data | undefined} the recording that the user has last asked for */
   #chosen;
-  #fingerprint = ''; // of the state
+  #fingerprint = ''; // of the state, without the views of a membership
+  #views = ''; // the fingerprint of those views
   #isStale = false; // the network has changed since the picture was made
   #isBusy = false; // under load
   #places = new Places();
@@ -46,8 +48,8 @@ export class Stage {
   }
 
   /**
-   * update notes whether the picture must be made anew. The views of sampling change all the time: that must
-   * not take away a message that somebody looks at, or a button under the mouse.
+   * update notes whether the picture must be made anew. A membership changes its views all the time: that must not
+   * take away a replay that somebody looks at, or a button under the mouse.
    * @param {State} state
    * @returns {void}
    */
@@ -55,9 +57,12 @@ export class Stage {
     const { sides: [side], player } = this.page;
     const { members } = this.#state = state;
     const others = members?.others?.filter((_, i) => members.standing_links || members.what[i] !== 'peers');
-    const fingerprint = JSON.stringify({ ...state, members: others });
-    this.#isStale ||= fingerprint !== this.#fingerprint;
+    const edges = members ? undefined : state.edges; // with a membership, they follow its views
+    const fingerprint = JSON.stringify({ ...state, members: undefined, edges });
+    const views = JSON.stringify([others, state.edges]);
+    this.#isStale ||= fingerprint !== this.#fingerprint || views !== this.#views && !this.#replayed;
     this.#fingerprint = fingerprint;
+    this.#views = views;
     if (!this.#isStale && members && side && !this.#replayed) {
       side.data.members = members;
       side.recording.members = new Members(members, state.ids, state.names);
@@ -184,7 +189,9 @@ export class Stage {
       button.ariaCurrent = String(Boolean(replayed) && button.value === about);
     }
     if (replayed) {
-      replayed.title = `Replay: ${shorten(entryOf(replayed)[0], maxTitle)}`;
+      const [what, how] = entryOf(replayed);
+      replayed.isCatchUp = how === deliveredLate;
+      replayed.title = `${replayed.isCatchUp ? 'Catch-up' : 'Replay'}: ${shorten(what, maxTitle)}`;
     }
     this.onshow(replayed);
 
@@ -224,6 +231,6 @@ function entryOf(recording) {
   const more = spreading.length > 1 ? ` and ${spreading.length - 1} more` : '';
   const text = shorten(first.text, more || topic ? 16 : 60);
   const origin = first.origin < 0 ? 'a removed node' : `node ${nodeText(recording, first.origin)}`;
-  const how = isNew(first) ? `${first.key ? 'written at' : 'from'} ${origin}` : 'delivered late';
+  const how = isNew(first) ? `${first.key ? 'written at' : 'from'} ${origin}` : deliveredLate;
   return [`${text}${more}${topic ? ` (topic ${topic})` : ''}`, how];
 }

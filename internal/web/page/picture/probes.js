@@ -234,7 +234,8 @@ export function memberLegend(recordings, theme) {
   const hasProbe = (/** @type {(each: Probe) => unknown} */ test) => shown.some(({ probes }) => probes.some(test));
   const isThinned = recordings.some(({ members }) => members?.probes?.total > members?.probes?.list.length);
   // These entries do not depend on the outcome, which a lesson may ask for.
-  const withMembers = recordings.filter(({ members }) => members && !members.only_views);
+  const withMembers = recordings.filter(({ members, isOfRunningNetwork }) =>
+    members && !members.only_views && !(isOfRunningNetwork && members.what.length === 0)); // a replay has no views
   const maySuspect = withMembers.some(({ members }) => members.probes || members.what.includes('suspect'));
   const hasBadges = withMembers.some(({ detection, showsDetection }) => showsDetection || !detection);
   const told = shown.map(({ opinions }) => opinions.find(isTold)).find((opinion) => opinion);

@@ -69,7 +69,8 @@ export function milestones({ recording, all }) {
     list.push({ at: to, label: ends, kind: 'repair', rank: 2 });
   }
   const isAlone = !recording.detection?.lead;
-  list.push({ at: all, label: 'All reached', kind: 'spread', rank: isAlone ? 1 : 5 });
+  const reached = recording.isCatchUp ? 'Catch-up ends' : 'All reached';
+  list.push({ at: all, label: reached, kind: 'spread', rank: isAlone ? 1 : 5 });
   list.push({ at: recording.estimates?.convergedAt, label: 'All within 1%', kind: 'spread', rank: 1 });
   if (recording.showsDetection) {
     const { detection } = recording;

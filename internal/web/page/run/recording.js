@@ -47,6 +47,7 @@ export class Recording {
   removed = [];
   /** @type {string[]} what has happened since to each of the removed nodes, such as "crashed" */
   fates = [];
+  isCatchUp = false; // its times count from the start of the catch-up, and not from the sending of its messages
   isOfRunningNetwork = false; // its faults began before the recording
   /** @type {{nodes: number[], from: number, to?: number}[]} */
   pauses = [];
@@ -204,7 +205,8 @@ export class Recording {
   /** @returns {number} how long the deliveries took, without a few late ones, which would make all others alike */
   get late() {
     const { at, message } = this.deliveries;
-    const delays = withoutStragglers(at.map((time, i) => time - this.messages[message[i]].at).sort(ascending));
+    const all = at.map((time, i) => time - this.messages[message[i]].at).sort(ascending);
+    const delays = withoutStragglers(all);
     const usual = delays[Math.floor(delays.length * 0.98)];
     return (delays.at(-1) < 1.25 * usual ? delays.at(-1) : usual) || 1;
   }
@@ -307,11 +309,13 @@ const isOfNode = (outage) => outage.peer < 0;
 
 /**
  * @param {number[]} delays ascending
- * @returns {number[]} those before the first large gap in their last quarter
+ * @returns {number[]} those before the first large gap in the last quarter of the delays that are not 0
  */
 function withoutStragglers(delays) {
+  const zeros = countUntil(delays, 0);
+  const lastQuarter = zeros + 0.75 * (delays.length - zeros);
   const isAfterGap = (/** @type {number} */ delay, /** @type {number} */ i) =>
-    i >= 0.75 * delays.length && delays[i - 1] > 0 && delay > gapFactor * delays[i - 1];
+    i >= lastQuarter && delay > gapFactor * delays[i - 1];
   const first = delays.findIndex(isAfterGap);
   return first < 0 ? delays : delays.slice(0, first);
 }

@@ -105,7 +105,8 @@ function coverage({ recording, now, data: { judged } }, t) {
     return ['', 'no messages', ''];
   }
   const isSum = finals.length > 1;
-  const noun = `${recording.down(t).length > 0 ? 'live ' : ''}${audience.noun}`;
+  const live = recording.down(t).length > 0 ? 'live ' : '';
+  const noun = `${recording.removed.length > 0 ? 'reporting ' : live}${audience.noun}`;
   const total = isSum ? `${number(now.wanted)} deliveries` : amount(now.wanted, noun);
   const verb = now.has === 1 ? 'has' : 'have';
   const value = messages.length > 1 ? 'final value' : 'value';

@@ -151,7 +151,8 @@ function timeScale(sides, theme) {
   // late is 1 µs if only the origin gets the message, and then no time has a color of its own.
   const parts = late > 1 ? [element('span', {}, `0 ${unit}`), colorBands(ramp, theme), element('span', {}, last)]
     : [icon({ shape: 'dot', color: ramp[0], label: '' }), element('span', {}, `0 ${unit}`)];
-  return element('p', { className: 'scale of-time' }, element('b', {}, 'Delivery time'), ...parts);
+  const title = timed[0].recording.isCatchUp ? 'Time in the catch-up' : 'Delivery time';
+  return element('p', { className: 'scale of-time' }, element('b', {}, title), ...parts);
 }
 
 /**

@@ -66,11 +66,13 @@ export class Spread {
 }
 
 /**
- * @param {{n: number, counted: number[], deliveries: {node: number[], message: number[]}}} recording
- * @returns {number[]} the deliveries in the audience, without those that a restart has made necessary again
+ * @param {import('../run/recording.js').Recording} recording
+ * @returns {number[]} the deliveries in the audience, without those that a restart has made necessary again, and
+ *   without the estimated ones at removed nodes
  */
-function firstDeliveries({ n, counted, deliveries: { node, message } }) {
-  const byMessageAndNode = Map.groupBy(counted, (i) => message[i] * n + node[i]);
+function firstDeliveries({ n, counted, removed, deliveries: { node, message } }) {
+  const reported = counted.filter((i) => !removed.includes(node[i]));
+  const byMessageAndNode = Map.groupBy(reported, (i) => message[i] * n + node[i]);
   return [...byMessageAndNode.values()].map(([first]) => first);
 }
 
