@@ -48,7 +48,7 @@ export class Stage {
   }
 
   /**
-   * update notes whether the picture must be made anew. A membership changes its views all the time: that must not
+   * update notes whether the picture must be made again. A membership changes its views all the time: that must not
    * take away a replay that somebody looks at, or a button under the mouse.
    * @param {State} state
    * @returns {void}
