@@ -87,7 +87,7 @@ func (l *line) readComplaint(whole, message string) {
 	}
 	if l.isLibraryError(message) {
 		l.quote = quoteOf(message, 0)
-		l.complaint = complaintOf(unknownError, l.quote)
+		l.complaint = complaintOf(UnknownError, l.quote)
 		l.complaint.Phrase = leadingWords(l.quote, l.complaint.Member)
 	}
 }

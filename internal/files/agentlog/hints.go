@@ -21,7 +21,7 @@ var hints = []*Hint{
 	otherKey, noEncryption, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
 	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Isolated,
 	UnexpectedPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
-	largeState, overload, foreignHTTP, foreignTraffic, unknownError,
+	largeState, overload, foreignHTTP, foreignTraffic, UnknownError,
 }
 
 // These hints are about an agent that does not start.
@@ -174,7 +174,7 @@ var (
 
 	// Isolated has no lines. It is for an agent whose log has no other member.
 	Isolated = &Hint{
-		Name: "isolated", Class: OfSetup, IsVague: true,
+		Name: "isolated", Class: OfStart, IsVague: true,
 		Meaning: "an agent has never seen another member",
 		Remedy: "Check that it has a join address other than its own, and that the gossip port is open for TCP. At the " +
 			"level DEBUG, it logs each join address that fails.",
@@ -215,7 +215,7 @@ var (
 		Name: "no UDP", Class: OfLink, HasTwoEnds: true,
 		Meaning: "probes are answered over TCP, but not over UDP",
 		Remedy: "Open the gossip port for UDP, in both directions. A container must publish it for UDP too. If it is " +
-			"open, check the advertised addresses, and whether NAT or a full buffer drops UDP packets.",
+			"open, check the advertised addresses, and whether a link, NAT or a full buffer drops packets.",
 		phrases: []string{`was able to connect to .* (over tcp|but other)`, `was able to reach .* via tcp but`},
 	}
 
@@ -260,8 +260,8 @@ var (
 		phrases: []string{`handler queue full`, `too many pending push/pull`, `notify queue full`, `queue depth[: (]+\d`},
 	}
 
-	// unknownError is for all other warnings and errors of the libraries.
-	unknownError = &Hint{
+	// UnknownError is for all other warnings and errors of the libraries.
+	UnknownError = &Hint{
 		Name: "unknown", Class: OfAgent, IsVague: true,
 		Meaning: "the cause of these lines is unknown",
 		Remedy:  "Search the issues of your program for the words of this line.",

@@ -99,15 +99,23 @@ func (c clue) count() (count int) {
 	return count
 }
 
-// span returns the time from the first to the last line that has a time, or the zero Span.
-func (c clue) span() (span agentlog.Span) {
+// times returns the times of all lines, ascending.
+func (c clue) times() (times []time.Duration) {
 	for _, lines := range c.lines {
-		times := between(lines.Times, 1, never-1)
-		if len(times) > 0 {
-			span = span.With(agentlog.Span{From: times[0], Until: times[len(times)-1]})
-		}
+		times = append(times, lines.Times...)
 	}
-	return span
+
+	slices.Sort(times)
+	return times
+}
+
+// span returns the time from the first to the last line that has a time, or the zero Span.
+func (c clue) span() agentlog.Span {
+	times := between(c.times(), 1, never-1)
+	if len(times) == 0 {
+		return agentlog.Span{}
+	}
+	return agentlog.Span{From: times[0], Until: times[len(times)-1]}
 }
 
 // named returns the member whose name some error lines have, or Nobody.

@@ -33,6 +33,9 @@ func (e *evidence) describe(f finding) *Incident {
 		plan:        e.planFor(f),
 	}
 	e.countLines(i)
+	if f.verdict == CannotTell {
+		i.doubt = e.doubtSentences(f)
+	}
 
 	for _, t := range f.culprits {
 		i.Culprits = append(i.Culprits, Culprit{

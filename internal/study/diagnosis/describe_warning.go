@@ -43,7 +43,8 @@ func (w weighing) describe(c clue, status Status) Warning {
 	warning.Addresses = text.OrEmpty(addresses.values)
 
 	warning.origin = w.originOf(c, writers.values, subjects.values)
-	warning.focus = w.focusOf(c)
+	warning.focus = w.focusOf(c, status)
+	warning.namesNoCause = c.hint == agentlog.UnknownError || w.isOfSpareAddress(c)
 	warning.isOverByJoin = status == Transient && c.onlyAt(w.isOpen).lines == nil
 	return warning
 }
@@ -147,34 +148,38 @@ func (w weighing) originOf(c clue, writers, subjects []string) string {
 }
 
 // focusOf returns a sentence that says where to look first, or "".
-func (w weighing) focusOf(c clue) string {
-	failedJoins := c.only(w.hasFailedToJoin).lines
+func (w weighing) focusOf(c clue, status Status) string {
+	failedJoins := c.only(w.hasFailedToJoin)
 	var names distinct
-	for _, lines := range failedJoins {
-		if w.wouldShowJoin(lines.Agent) {
-			names.add(w.writerName(lines))
-		}
+	for _, lines := range failedJoins.only(w.wouldShowJoin).lines {
+		names.add(w.writerName(lines))
 	}
 
-	_, hasJoined := w.joined[writerOf(c.lines[0])]
+	isProven := status == ShowsWrongSetup
 	switch {
-	case len(names.values) == 1:
+	case isProven && len(names.values) == 1:
 		return someNames(names.values) + " has not joined the pool."
-	case len(names.values) > 1:
+	case isProven && len(names.values) > 1:
 		return someNames(names.values) + " have not joined the pool."
-	case failedJoins != nil:
+	case failedJoins.lines != nil:
 		return "These lines show no later success. If there was one, the errors of a start are normal."
-	case c.hint.Class == agentlog.OfStart && hasJoined:
+	case w.isOfSpareAddress(c):
 		return "The agent is in the pool, so this may be the old address of a member that was replaced."
 	}
 
-	if !c.hint.HasTwoEnds {
-		return ""
-	}
-	if common := w.commonEnd(c); common != "" {
+	if common := w.commonEnd(c); c.hint.HasTwoEnds && common != "" {
 		return "All of the lines involve " + printableName(common) + ", so check that agent first."
 	}
+	if status == DuringIncident {
+		return "The lines may also be a consequence of the incident."
+	}
 	return ""
+}
+
+// isOfSpareAddress reports whether a clue is about a join address that its writer did not need.
+func (w weighing) isOfSpareAddress(c clue) bool {
+	_, hasJoined := w.joined[writerOf(c.lines[0])]
+	return c.hint.Class == agentlog.OfStart && hasJoined
 }
 
 // commonEnd returns the only agent that is at an end of all lines of a clue, if these are about several members.

@@ -13,5 +13,6 @@
 //
 // The error lines are grouped by their hints (clues.go). If they show that a wrong setup has caused an incident, that
 // replaces its verdict (setup.go). At last warnings.go weighs them: an error counts unless it has stopped, its writer
-// has joined later (joins.go), or an incident explains it.
+// has joined later (joins.go), or an incident explains it. If healthy agents write it too, it is usually no proof of a
+// wrong setup, and only a likely cause.
 package diagnosis

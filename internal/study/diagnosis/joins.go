@@ -90,14 +90,15 @@ func (p *pool) joinTimes() map[writer]time.Duration {
 	return times
 }
 
-// wouldShowJoin reports whether the log of an agent has its start, and would have a line for a successful join.
-func (p *pool) wouldShowJoin(agent id) bool {
-	if agent == agentlog.Nobody {
+// wouldShowJoin reports whether the log of some error lines has the start of its agent, and would have a line for a
+// successful join.
+func (p *pool) wouldShowJoin(lines *agentlog.ErrorLines) bool {
+	if lines.Agent == agentlog.Nobody {
 		return false
 	}
 
 	logsJoins := p.usesSerf() || p.Product == agentlog.Dskit
-	return logsJoins && p.hasInfoLog(agent) && p.contacts[agent].started != 0
+	return logsJoins && p.hasInfoLog(lines.Agent) && p.contacts[lines.Agent].started != 0
 }
 
 func (p *pool) usesSerf() bool {

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -176,22 +175,6 @@ func TestNoChoiceOfLogsBlamesAHealthyMember(t *testing.T) {
 	}
 }
 
-// A loss is fitted only to the culprit's counts in a small pool. This test compares the counts of the whole pool.
-// withoutInfo returns copies of some logs, as agents with the level WARN would have written them.
-func withoutInfo(t *testing.T, files []string) (copies []string) {
-	belowWarning := regexp.MustCompile(`(?im)^.*(\[(info|debug) ?\]|level"?[=:]"?(info|debug)).*\n`)
-	dir := t.TempDir()
-	for _, file := range files {
-		content, err := os.ReadFile(file)
-		require.NoError(t, err)
-
-		path := filepath.Join(dir, filepath.Base(file))
-		require.NoError(t, os.WriteFile(path, belowWarning.ReplaceAll(content, nil), 0o600))
-		copies = append(copies, path)
-	}
-	return copies
-}
-
 // At the level WARN, logs lack the failed probes, but have those that TCP has answered.
 func TestLogsWithOnlyWarningsDoNotTurnLossIntoAClosedPort(t *testing.T) {
 	t.Parallel()
@@ -209,10 +192,12 @@ func TestLogsWithOnlyWarningsDoNotTurnLossIntoAClosedPort(t *testing.T) {
 	for _, set := range []string{"no-udp", "setup/serf-udp-all"} {
 		files, err := filepath.Glob(filepath.Join("testdata", set, "*.log"))
 		require.NoError(t, err)
-		assert.True(t, diagnoseFiles(t, withoutInfo(t, files)).has(ShowsWrongSetup), set)
+		assert.Regexp(t, "has no UDP|Likely cause: probes are answered over TCP",
+			answerOf(t, diagnoseFiles(t, withoutInfo(t, files))), set)
 	}
 }
 
+// A loss is fitted only to the culprit's counts in a small pool. This test compares the counts of the whole pool.
 func TestDraftsGiveAboutTheCountsOfTheLogs(t *testing.T) {
 	t.Parallel()
 	checkDrafts(t, "crash", "loss-in", "stall", "partition")

@@ -89,6 +89,7 @@ type Warning struct {
 	focus  string // a sentence that says where to look first; may be empty
 
 	hint         *agentlog.Hint
+	namesNoCause bool // the lines are not understood, or do not keep their writer out of the pool
 	isOverByJoin bool // the writers could not start or join at first, but have joined later
 }
 
@@ -98,7 +99,7 @@ type Status string
 // The statuses.
 const (
 	ShowsWrongSetup Status = Status(WrongSetup)
-	Persists        Status = "persists"        // the logs do not show an end of the lines
+	Persists        Status = "persists"        // the logs show no end of the lines, but no proof of a wrong setup
 	DuringIncident  Status = "during incident" // the lines may be its cause or its consequence
 	Harmless        Status = "harmless"
 	Transient       Status = "transient" // the lines have stopped
@@ -134,6 +135,7 @@ type Incident struct {
 	Counts []Count `json:"counts"` // the culprits, the leads, and the other members with the most accusations
 	Deaths []Death `json:"deaths"` // the deaths in the order of time
 
+	doubt   string // the part of the reason that says why nobody is blamed; empty unless the verdict is CannotTell
 	picture picture
 	plan    plan
 }

@@ -23,7 +23,12 @@ func (e *evidence) reasonFor(f finding) string {
 		return "The trouble is spread evenly, and no member stands out. Look for a cause that all share, such as the " +
 			"network, or a lack of CPU on all hosts."
 	}
-	return "Cannot tell which member is at fault. " + e.doubtReason(f) + e.addressSentences(f.leads)
+	return "Cannot tell which member is at fault. " + e.doubtSentences(f)
+}
+
+// doubtSentences says why a finding blames nobody.
+func (e *evidence) doubtSentences(f finding) string {
+	return e.doubtReason(f) + e.addressSentences(f.leads)
 }
 
 func setupReason(hint *agentlog.Hint) string { return "The setup is wrong: " + hint.Meaning + "." }
@@ -128,8 +133,6 @@ func (e *evidence) doubtReason(f finding) string {
 		return "With two members, the logs cannot show which end of a failed probe is at fault."
 	case 2*len(e.logs) < e.size:
 		return fmt.Sprintf("%s of %s are too few.", text.Count(len(e.logs), "log"), text.Count(e.size, "member"))
-	case !e.isSmall() && e.isBurst():
-		return "Many members were accused within a short time, as in a brief outage of the network."
 	case !e.isSmall() && 2*e.activeLogs < e.size:
 		return fmt.Sprintf("Only %d of the logs have lines from that time, at the level INFO.", e.activeLogs)
 	}

@@ -30,10 +30,11 @@ func (e *evidence) withSetup(f finding) finding {
 		return e.blameSetup(agentlog.Unreachable)
 	}
 
-	// Loss and partitions leave these lines too, so they never replace a culprit or a partition.
+	// Loss and partitions leave these lines too, so they never replace a culprit or a partition. Only a log at the level
+	// INFO shows whether other probes have failed over TCP too.
 	hasLinesOfUDP := slices.ContainsFunc(e.clues, func(c clue) bool { return c.hint == agentlog.NoUDP })
 	switch {
-	case !hasLinesOfUDP:
+	case !hasLinesOfUDP || e.countInfoLogs() == 0:
 	case slices.ContainsFunc(f.culprits, func(t trouble) bool { return t.kind == NoUDP }):
 		e.causes[agentlog.NoUDP] = true
 	case f.verdict != HasCulprits && f.verdict != Partition && e.isUDPBlocked():

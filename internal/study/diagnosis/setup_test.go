@@ -33,26 +33,22 @@ func diagnoseText(t *testing.T, lines string) *Report {
 func TestWrongSetups(t *testing.T) {
 	t.Parallel()
 	for set, want := range map[string]struct{ cause, words string }{
-		"alertmanager-advertise-same":    {"same address", "from=172.17.0.2"},
-		"alertmanager-join-refused-info": {"join refused", "about 172.25.118.139:9094"},
-		"consul-advertise-loopback":      {"same address", "tundra-01 (127.0.0.1)"},
-		"consul-advertise-one":           {"unreachable", "This concerns ember (172.17.0.2):"},
-		"consul-advertise-same":          {"same address", "amber (172.17.0.2)"},
-		"consul-control-new-address":     {"same name", "about delta (192.168.113.94:8301) between"},
-		"consul-datacenter-differs":      {"other datacenter", "about app-juniper3"},
-		"consul-join-closed":             {"join unreachable", "about alder (192.168.248.167:8301)"},
-		"consul-key-extra":               {"no encryption", "ember has not joined"},
-		"consul-name-twice":              {"same name", "about kestrel"},
-		"consul-no-address":              {"no address", "No private IPv4 address found"},
-		"consul-port-in-use":             {"cannot listen", "kestrel-03 logged 1 line"},
-		"consul-tcp-all-later":           {"no TCP", "node-maple1 (172.28.18.46:8301)"},
-		"dskit-advertise-same":           {"same address", "memberlist.advertise_addr"},
-		"dskit-label-differs":            {"other label", `"heron-dev"`},
-		"dskit-name-twice":               {"same name", "about garnet"},
-		"nomad-key-differs":              {"other key", "app-maple3.global has not joined"},
-		"serf-join-dns":                  {"join not resolved", "about gossip.alder.example.test:7946"},
-		"serf-key-missing":               {"no encryption", "app-larch3 has not joined"},
-		"serf-udp-all":                   {"no UDP", "Open the gossip port for UDP"},
+		"alertmanager-advertise-same": {"same address", "from=172.17.0.2"},
+		"consul-advertise-loopback":   {"same address", "tundra-01 (127.0.0.1)"},
+		"consul-advertise-one":        {"unreachable", "This concerns ember (172.17.0.2):"},
+		"consul-advertise-same":       {"same address", "amber (172.17.0.2)"},
+		"consul-control-new-address":  {"same name", "about delta (192.168.113.94:8301) between"},
+		"consul-datacenter-differs":   {"other datacenter", "about app-juniper3"},
+		"consul-join-closed":          {"join unreachable", "about alder (192.168.248.167:8301)"},
+		"consul-key-extra":            {"no encryption", "ember has not joined"},
+		"consul-name-twice":           {"same name", "about kestrel"},
+		"dskit-advertise-same":        {"same address", "memberlist.advertise_addr"},
+		"dskit-label-differs":         {"other label", `"heron-dev"`},
+		"dskit-name-twice":            {"same name", "about garnet"},
+		"nomad-key-differs":           {"other key", "app-maple3.global has not joined"},
+		"serf-join-dns":               {"join not resolved", "about gossip.alder.example.test:7946"},
+		"serf-key-missing":            {"no encryption", "app-larch3 has not joined"},
+		"serf-udp-all":                {"no UDP", "Open the gossip port for UDP"},
 
 		"written-advertise-same":        {"same address", "ibis (172.17.0.3)"},
 		"written-advertise-unreachable": {"unreachable", "owl (172.17.0.4)"},
@@ -64,12 +60,8 @@ func TestWrongSetups(t *testing.T) {
 		"written-label-dskit":           {"other label", `"traces": from=10.67.0.40`},
 		"written-name-twice":            {"same name", "worker (10.66.0.27:8301)"},
 		"written-name-untimed":          {"same name", "sched.global (10.66.1.3:4648)"},
-		"written-no-address-dskit":      {"no address", "writer-0 has not joined"},
-		"written-no-address-serf":       {"no address", "The setting is -advertise."},
 		"written-tcp-closed":            {"no TCP", "about iris (10.63.0.14:8301)"},
-		"written-tcp-errors-only":       {"no TCP", "about kale (10.63.1.7:8301)"},
 		"written-udp-everywhere":        {"no UDP", "This explains 134 failed probes."},
-		"written-udp-one-log":           {"no UDP", "All of the lines involve the writer of the log"},
 	} {
 		r := diagnoseFiles(t, []string{filepath.Join("testdata", "setup", set)})
 		answer := answerOf(t, r)
@@ -86,28 +78,57 @@ func TestWrongSetups(t *testing.T) {
 	}
 }
 
+// These sets have a wrong setup, but their logs are too short or too terse to prove it.
+func TestLikelyCauses(t *testing.T) {
+	t.Parallel()
+	for set, want := range map[string]struct{ cause, words string }{
+		"alertmanager-join-refused-info": {"join refused", "about 172.25.118.139:9094"},
+		"consul-no-address":              {"no address", "No private IPv4 address found"},
+		"consul-port-in-use":             {"cannot listen", "kestrel-03 logged 1 line"},
+		"consul-tcp-all-later":           {"no TCP", "node-maple1 (172.28.18.46:8301)"},
+		"consul-tcp-one-long":            {"no TCP", "logged 1 line about infra-maple3"},
+		"written-no-address-dskit":       {"no address", "writer-0 logged 1 line"},
+		"written-no-address-serf":        {"no address", "The setting is -advertise."},
+		"written-tcp-errors-only":        {"no TCP", "about kale (10.63.1.7:8301)"},
+		"written-udp-one-log":            {"no UDP", "All of the lines involve the writer of the log"},
+	} {
+		r := diagnoseFiles(t, []string{filepath.Join("testdata", "setup", set)})
+		answer := answerOf(t, r)
+		full, _ := r.chooseWarnings()
+
+		assert.Equal(t, CannotTell, r.Verdict, set)
+		require.Len(t, full, 1, set)
+		assert.Equal(t, want.cause, full[0].Cause, set)
+		for _, words := range []string{"Likely cause: " + full[0].Meaning, full[0].Remedy, want.words} {
+			assert.Contains(t, answer, words, set)
+		}
+		assert.NotContains(t, answer, "Cannot tell", set)
+	}
+}
+
+var setupsThatAreNotWrong = map[string]struct {
+	verdict Verdict
+	words   string
+}{
+	"alertmanager-control-rolling-restart": {Healthy, "the join succeeded later"},
+	"consul-control-dns-late":              {Healthy, "the join succeeded later"},
+	"consul-control-late-seed":             {Healthy, "the join succeeded later"},
+	"consul-control-one-dead-seed":         {Healthy, "the join succeeded later"},
+	"consul-stranger-http":                 {Healthy, "Harmless: another program sends HTTP"},
+	"dskit-control-dns-late":               {Healthy, "the join succeeded later"},
+	"nomad-control-late-seed":              {Healthy, "the join succeeded later"},
+
+	"written-control-dns-at-start": {Healthy, "the join succeeded later"},
+	"written-control-one-host":     {Healthy, "Nothing is wrong"},
+	"written-stranger-http":        {CannotTell, "Harmless: another program sends HTTP"},
+	"written-stranger-tcp-check":   {CannotTell, "8 lines about 10.68.0.1"},
+	"written-suffix-four-hosts":    {HasCulprits, "dock-d stalls"},
+	"written-suffix-two-hosts":     {CannotTell, "2 logs of 2 members (Docker Swarm)"},
+}
+
 func TestSetupsThatAreNotWrong(t *testing.T) {
 	t.Parallel()
-	for set, want := range map[string]struct {
-		verdict Verdict
-		words   string
-	}{
-		"alertmanager-control-rolling-restart": {Healthy, "the join succeeded later"},
-		"consul-control-dns-late":              {Healthy, "the join succeeded later"},
-		"consul-control-late-seed":             {Healthy, "the join succeeded later"},
-		"consul-control-one-dead-seed":         {Healthy, "the join succeeded later"},
-		"consul-stranger-http":                 {Healthy, "Harmless: another program sends HTTP"},
-		"consul-tcp-one-long":                  {CannotTell, "Unresolved: the gossip port of a member"}, // one line
-		"dskit-control-dns-late":               {Healthy, "the join succeeded later"},
-		"nomad-control-late-seed":              {Healthy, "the join succeeded later"},
-
-		"written-control-dns-at-start": {Healthy, "the join succeeded later"},
-		"written-control-one-host":     {Healthy, "Nothing is wrong"},
-		"written-stranger-http":        {CannotTell, "Harmless: another program sends HTTP"},
-		"written-stranger-tcp-check":   {CannotTell, "8 lines about 10.68.0.1"},
-		"written-suffix-four-hosts":    {HasCulprits, "dock-d stalls"},
-		"written-suffix-two-hosts":     {CannotTell, "2 logs of 2 members (Docker Swarm)"},
-	} {
+	for set, want := range setupsThatAreNotWrong {
 		r := diagnoseFiles(t, []string{filepath.Join("testdata", "setup", set)})
 
 		assert.Equal(t, want.verdict, r.Verdict, set)
@@ -169,9 +190,9 @@ func TestHealthyMustBeEarned(t *testing.T) {
 		words   string
 	}{
 		"no error":          {agentLogs(true, ""), Healthy, "Nothing is wrong"},
-		"no agent has met":  {agentLogs(false, ""), WrongSetup, "This concerns elm (192.0.2.2), oak"},
+		"no agent has met":  {agentLogs(false, ""), CannotTell, "This concerns elm (192.0.2.2), oak"},
 		"an unknown error":  {agentLogs(true, errorsOfOak(30, 1190, unknown)), CannotTell, "39 lines about elm"},
-		"one unknown error": {agentLogs(true, errorsOfOak(1190, 1190, unknown)), Healthy, "1 line such as"},
+		"one unknown error": {agentLogs(true, errorsOfOak(1190, 1190, unknown)), CannotTell, "Unresolved: the cause"},
 		"one that has ended": {
 			agentLogs(true, errorsOfOak(30, 300, unknown)), Healthy, "10 lines such as"},
 		"the most frequent one": {
@@ -203,18 +224,18 @@ func TestAFewPastedLines(t *testing.T) {
 		verdict Verdict
 		words   string
 	}{
-		{"[ERR] memberlist: Push/Pull with yew failed: dial tcp 192.0.2.4:7946: i/o timeout\n", WrongSetup,
-			"Error lines (memberlist) Wrong setup"},
-		{refused, WrongSetup, "about 192.0.2.4:7946"},
+		{"[ERR] memberlist: Push/Pull with yew failed: dial tcp 192.0.2.4:7946: i/o timeout\n", CannotTell,
+			"Error lines (memberlist) Likely cause"},
+		{refused, CannotTell, "about 192.0.2.4:7946"},
 		{refused + "joined memberlist cluster\n", CannotTell, "The join succeeded later"},
-		{"Was able to connect to yew but other probes failed\n", WrongSetup, "not over UDP"},
+		{"Was able to connect to yew but other probes failed\n", CannotTell, "not over UDP"},
 		{`caller=memberlist_logger.go:74 level=warn msg="Was able to connect to yew but other probes failed"` + "\n",
-			WrongSetup, "The replies need a new TCP connection"},
+			CannotTell, "The replies need a new TCP connection"},
 		{alertmanager(1, "received=NotifyJoin node=01B addr=192.0.2.2:9094") +
 			alertmanager(9, `msg=reconnect result=failure err="`+strings.TrimSpace(refused)+`"`),
 			CannotTell, "The agent is in the pool"},
 		{"level=debug component=cluster received=NotifyJoin node=01A addr=192.0.2.1:9094\n" + refused,
-			WrongSetup, "about 192.0.2.4:7946"},
+			CannotTell, "about 192.0.2.4:7946"},
 		{agentLine("oak", 1, "INFO", "serf: EventMemberJoin: oak 192.0.2.1") +
 			agentLine("oak", 1, "INFO", "agent: Started DNS server") +
 			agentLine("oak", 2, "INFO", "serf: EventMemberJoin: elm 192.0.2.2") +
@@ -224,7 +245,7 @@ func TestAFewPastedLines(t *testing.T) {
 			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
 		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
 		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
-		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", WrongSetup, "arrive at another"},
+		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", CannotTell, "arrive at another"},
 		{"[ERR] memberlist: Failed to frob \x1b]0;x\a\n", CannotTell, `Failed to frob \x1b]0;x\x07`},
 	} {
 		r := diagnoseText(t, c.lines)

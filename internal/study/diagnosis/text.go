@@ -32,10 +32,11 @@ func (r *Report) WriteText(page text.Page) error {
 		w.write(page)
 	}
 
+	isCurrent := func(w Warning) bool { return w.Status != Transient }
 	switch {
 	case r.shown != nil:
-		r.shown.write(page)
-	case r.Verdict != WrongSetup:
+		r.shown.write(page, slices.ContainsFunc(full, Warning.isLikelyCause))
+	case r.Verdict == Healthy || !slices.ContainsFunc(full, isCurrent):
 		r.writeQuiet(page)
 	}
 	if r.Draft != nil {
@@ -60,7 +61,7 @@ func (r *Report) writeHeadings(page text.Page) {
 	}
 }
 
-// writeQuiet prints the verdict for logs without an incident or a wrong setup.
+// writeQuiet prints the verdict for logs without an incident.
 func (r *Report) writeQuiet(page text.Page) {
 	leaves := 0
 	for _, p := range r.Pools {
@@ -73,16 +74,14 @@ func (r *Report) writeQuiet(page text.Page) {
 	}
 
 	page.Printf("\n")
-	switch {
-	case r.Verdict == Healthy:
+	if r.Verdict == Healthy {
 		writeParagraph(page, "Nothing is wrong in these logs: "+facts)
-	case r.has(Persists):
-		writeParagraph(page, "Cannot tell that the pool is healthy, because these errors may still go on.")
-	default:
-		writeParagraph(page, "Cannot tell: too few members have a log that would show a failed probe. In these logs, "+
-			facts+" The trouble may also lie outside gossip, where this command does not look.")
-		writeFetch(page, r.Pools[0].Fetch)
+		return
 	}
+
+	writeParagraph(page, "Cannot tell: too few members have a log that would show a failed probe. In these logs, "+
+		facts+" The trouble may also lie outside gossip, where this command does not look.")
+	writeFetch(page, r.Pools[0].Fetch)
 }
 
 func heading(logs, members int, pool string, from, until time.Time) string {
@@ -120,14 +119,19 @@ func (i *Incident) headline() string {
 	return i.Reason
 }
 
-func (i *Incident) write(page text.Page) {
+// write prints an incident. Below a likely cause, it says only why the logs prove no more.
+func (i *Incident) write(page text.Page, hasLikelyCause bool) {
 	page.Printf("\n")
 	if i.Verdict == WrongSetup {
 		writeParagraph(page, "This explains "+i.consequences()+". No tuning helps, so correct the setup first.")
 		return
 	}
 
-	writeParagraph(page, i.Reason)
+	if hasLikelyCause {
+		writeParagraph(page, i.doubt)
+	} else {
+		writeParagraph(page, i.Reason)
+	}
 	i.writeCulprits(page)
 	i.writeSides(page)
 	if i.Verdict == CannotTell || len(i.Fetch) > 0 {

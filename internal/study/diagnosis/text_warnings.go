@@ -14,13 +14,25 @@ import (
 // shownWarnings is the number of warnings that get their line and their remedy. The others become notes.
 const shownWarnings = 3
 
-// leadIns has the words before the meaning of a warning.
-var leadIns = map[Status]string{
-	ShowsWrongSetup: "Wrong setup",
-	Persists:        "Unresolved",
-	DuringIncident:  "Possible cause",
-	Harmless:        "Harmless",
-	Transient:       "Earlier in the logs",
+// leadIn returns the words before the meaning of a warning.
+func (w Warning) leadIn() string {
+	switch {
+	case w.Status == ShowsWrongSetup:
+		return "Wrong setup"
+	case w.Status == Harmless:
+		return "Harmless"
+	case w.Status == Transient:
+		return "Earlier in the logs"
+	case w.isLikelyCause():
+		return "Likely cause"
+	}
+	return "Unresolved"
+}
+
+// isLikelyCause reports whether a warning suggests a cause that the logs cannot prove.
+func (w Warning) isLikelyCause() bool {
+	isOpen := w.Status == Persists || w.Status == DuringIncident
+	return isOpen && !w.namesNoCause
 }
 
 // chooseWarnings returns the warnings to print in full, and those that get a note. Each cause appears once, although
@@ -71,7 +83,7 @@ func (r *Report) isPartOfAnswer(w Warning) bool {
 
 // write prints the meaning of a warning, one of its lines, and the remedy.
 func (w Warning) write(page text.Page) {
-	writeParagraph(page, leadIns[w.Status]+": "+w.Meaning+".")
+	writeParagraph(page, w.leadIn()+": "+w.Meaning+".")
 
 	page.Paragraph(w.origin + ":")
 	const indent = "    "

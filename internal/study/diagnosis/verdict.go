@@ -116,7 +116,7 @@ func (e *evidence) doubtAbout(t trouble, c company) doubt {
 // isEven reports whether there are enough accusations and logs to say that no member stands out.
 func (e *evidence) isEven() bool {
 	const enough = 50
-	if len(e.accusations) < min(enough, 2*e.size) || 2*e.activeLogs < e.size || e.isBurst() {
+	if len(e.accusations) < min(enough, 2*e.size) || 2*e.activeLogs < e.size {
 		return false
 	}
 
@@ -124,14 +124,6 @@ func (e *evidence) isEven() bool {
 	const dominant = 0.8
 	most := len(e.accusationsOf[e.involved()[0]])
 	return float64(most) < dominant*float64(len(e.accusations))
-}
-
-// isBurst reports whether nearly all accusations were made within a short time. A brief partition leaves too few of
-// them to show its sides.
-func (e *evidence) isBurst() bool {
-	count := len(e.accusations)
-	const outer = 10 // the first and the last tenth may be background
-	return count > 0 && e.accusations[count-1-count/outer].at-e.accusations[count/outer].at <= e.intervals(briefTime)
 }
 
 // clearOnes returns the suspects that stand out clearly.

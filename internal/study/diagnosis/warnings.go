@@ -62,16 +62,18 @@ func (w weighing) weigh(c clue) (clue, Status) {
 
 	open := c.onlyAt(w.isOpen)
 	switch {
-	case slices.ContainsFunc(open.lines, w.hasFailedToJoin):
-		return open, ShowsWrongSetup
 	case open.lines == nil && len(w.incidents) > 0:
 		return clue{}, Transient
 	case open.lines == nil:
 		return c, Transient
-	case c.hint.Class == agentlog.OfSetup:
-		return open, w.statusByTime(open, ShowsWrongSetup)
+	case slices.ContainsFunc(open.lines, w.hasFailedToJoin):
+		return open, w.lastingStatus(open)
+	case c.hint.Class != agentlog.OfSetup:
+		return w.weighAgainstOutages(open)
+	case goesOn(open.times(), w.end):
+		return open, ShowsWrongSetup
 	}
-	return w.weighAgainstOutages(open)
+	return open, Transient
 }
 
 // isOpen reports whether a line still counts. An error of a start does not if its writer has joined afterwards.
@@ -95,7 +97,29 @@ func (w weighing) hasFailedToJoin(lines *agentlog.ErrorLines) bool {
 	if !lines.IsOfStart || hasJoined {
 		return false
 	}
-	return w.wouldShowJoin(lines.Agent) || goesOn(lines.Times, lines.EndOfLog)
+	return w.wouldShowJoin(lines) || goesOn(lines.Times, lines.EndOfLog)
+}
+
+// lastingStatus returns the status of a clue whose lines may go on. Healthy agents write the errors of a start or a
+// link for a short time too, so these are a proof only if they recur in logs that would show a join.
+func (w weighing) lastingStatus(c clue) Status {
+	// If the probes go over TCP too, a closed port would make them fail.
+	wouldFailProbes := c.hint == agentlog.NoTCP && w.hasOnlyTCP
+
+	var proof clue
+	switch {
+	case c.hint.Class == agentlog.OfSetup:
+		return ShowsWrongSetup
+	case c.hint.Class == agentlog.OfStart:
+		proof = c.only(w.wouldShowJoin).only(w.hasFailedToJoin)
+	case c.hint.Class == agentlog.OfLink && !wouldFailProbes:
+		proof = c.only(w.wouldShowJoin)
+	}
+
+	if span := proof.span(); span.Until-span.From < usualRetry {
+		return Persists
+	}
+	return ShowsWrongSetup
 }
 
 // weighAgainstOutages weighs a clue whose lines also appear while a member is down, leaves or loses packets.
@@ -105,16 +129,8 @@ func (w weighing) weighAgainstOutages(c clue) (clue, Status) {
 		return !w.isNearLeave(at) && w.incidentAt(at, c.hint, count) == nil
 	}
 	unexplained := c.onlyAt(isUnexplained)
-
-	// If the probes go over TCP too, a closed port would make them fail, and a log at the level INFO would show that.
-	wouldFailProbes := c.hint == agentlog.NoTCP && w.hasOnlyTCP && w.countInfoLogs() > 0
-
-	lasting := Persists
-	if c.hint.Class == agentlog.OfLink && !wouldFailProbes {
-		lasting = ShowsWrongSetup
-	}
-	if status := w.statusByTime(unexplained, lasting); status != Transient {
-		return unexplained, status
+	if goesOn(unexplained.times(), w.end) {
+		return unexplained, w.lastingStatus(unexplained)
 	}
 
 	during := c.onlyAt(func(_ *agentlog.ErrorLines, at time.Duration) bool {
@@ -162,49 +178,22 @@ func (w weighing) isNearLeave(at time.Duration) bool {
 	return len(between(w.allLeaves, at-w.intervals(afterLeave), at+w.intervals(beforeLeave))) > 0
 }
 
-// statusByTime returns the status lasting if the lines of a clue recur until the logs end. In logs that can show a
-// healthy pool, a single burst at the end proves less: it only forbids that verdict, and not even that if it is vague.
-func (w weighing) statusByTime(c clue, lasting Status) Status {
-	var times []time.Duration
-	for _, lines := range c.lines {
-		times = append(times, lines.Times...)
-	}
-	slices.Sort(times)
-	if !goesOn(times, w.end) {
-		return Transient
-	}
-
-	const longestBurst = 5 * time.Second
-	latest := between(times, w.end-recent, w.end)
-	isBurst := times[0] != 0 && latest[len(latest)-1]-latest[0] < longestBurst
-	switch {
-	case !isBurst || !w.hasEnoughLogs():
-		return lasting
-	case c.hint.IsVague:
-		return Transient
-	}
-	return Persists
-}
-
-// recent is the time before the end of the logs in which an error must recur to count as lasting.
-const recent = 10 * time.Minute
+// usualRetry is the time within which joins and push/pull repeat.
+const usualRetry = time.Minute
 
 // goesOn reports whether lines at some ascending times may not have stopped before the end of their log. Lines without
 // a time always may.
 func goesOn(times []time.Duration, end time.Duration) bool {
-	if len(times) == 0 {
-		return false
-	}
-	if times[0] == 0 {
+	if slices.Contains(times, 0) {
 		return true
 	}
 
-	longestGap := time.Duration(0)
+	const recent = 10 * time.Minute
 	latest := between(times, end-recent, end)
+
+	longestGap := time.Duration(0)
 	for i := 1; i < len(latest); i++ {
 		longestGap = max(longestGap, latest[i]-latest[i-1])
 	}
-
-	const usualRetry = time.Minute // joins and push/pull repeat within this time
 	return len(latest) > 0 && end-latest[len(latest)-1] <= usualRetry+2*longestGap
 }
