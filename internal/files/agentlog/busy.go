@@ -9,7 +9,7 @@ import (
 const minRepeatGap = 2 * time.Second
 
 // changes are the kinds of lines that an agent logs once when the state of a member changes.
-var changes = []Kind{Marked, Failed, Joined, Left, notified}
+var changes = []Kind{Marked, Confirmed, Failed, Joined, Left, notified}
 
 // minProbeGap returns less than half of the time between two probes of an agent.
 func minProbeGap(s software) time.Duration {

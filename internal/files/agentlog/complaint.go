@@ -168,7 +168,8 @@ func quoteOf(message string, position int) string {
 func complaintOf(hint *Hint, quote string) Complaint {
 	lower := lowerASCII(quote)
 	c := Complaint{Hint: hint, Member: find(memberSlots, quote, lower)}
-	c.IsOfStart = hint.Class == OfStart || (hint.Class == OfSetup && strings.Contains(lower, "failed to join "))
+	isOfJoin := hint.Class == OfSetup && strings.Contains(lower, "failed to join ")
+	c.IsOfStart = hint.Class == OfStart || hint == cannotStart || isOfJoin
 
 	c.Sender = HostOf(find(senderSlots, quote, lower))
 	c.Target = find(targetSlots, quote, lower)

@@ -9,7 +9,7 @@ import (
 
 var kindNames = map[Kind]string{
 	0: "none", ProbeFailed: "ProbeFailed", OnlyTCP: "OnlyTCP", Refuted: "Refuted", RefutedDeath: "RefutedDeath",
-	Marked: "Marked", Failed: "Failed", Joined: "Joined", Left: "Left", Started: "Started", Leaving: "Leaving",
+	Marked: "Marked", Confirmed: "Confirmed", Failed: "Failed", Joined: "Joined", Left: "Left", Started: "Started", Leaving: "Leaving",
 	banner: "banner", preparing: "preparing", named: "named", startedAs: "startedAs", notified: "notified",
 	mentioned: "mentioned",
 }
@@ -34,7 +34,9 @@ func TestMessages(t *testing.T) {
 		"Refuting a suspect message (from: a)":                                    "Refuted a",
 		"Refuting a suspect message (from: )":                                     "Refuted",
 		"Refuting a dead message (from: a)":                                       "RefutedDeath a",
-		"Marking a as failed, suspect timeout reached (2 peer confirmations)":     "Marked a",
+		"Marking a as failed, suspect timeout reached (1 peer confirmations)":     "Marked a",
+		"Marking a as failed, suspect timeout reached (2 peer confirmations)":     "Confirmed a",
+		"Marking a as failed, suspect timeout reached":                            "Marked a",
 		"EventMemberFailed: a 2001:db8::3":                                        "Failed a",
 		"EventMemberFailed: a x.x.x.x":                                            "Failed a",
 		`EventMemberJoin: a 192.0.2.8: partition=b segment=""`:                    "Joined a",

@@ -26,6 +26,7 @@ const (
 	Refuted                      // Agent has refuted a suspicion; Member has raised it, or has passed it on
 	RefutedDeath                 // Agent has refuted its death, which Member has announced
 	Marked                       // the suspicion of Member has timed out at Agent
+	Confirmed                    // the same, after at least two other members have raised the suspicion too
 	Failed                       // Agent lists Member as failed
 	Joined                       // Agent lists another Member as alive, for the first time or again
 	Left                         // Agent has learned that another Member has left in good order

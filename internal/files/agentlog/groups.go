@@ -25,10 +25,12 @@ func (r *reader) keepLogs() []*segment {
 	var zoneless []string
 	hasZones := false
 	isExplained := map[string]bool{} // by file
+	hasInfo := map[string]bool{}     // by file, for the files that have a log
+	writers := map[nameID]bool{}
 
 	for _, s := range r.streams {
 		file := s.source.file
-		hasInfo, hasLog := false, false
+		hasLog := false
 		for _, g := range s.segments {
 			isPasted := g.hasErrors && g.isNameGuessed
 			isUntimed := g.precision == noTime && (s.lacksTimes || isPasted)
@@ -44,7 +46,8 @@ func (r *reader) keepLogs() []*segment {
 			g.software = g.software.ofPool()
 			kept = append(kept, g)
 			hasLog = true
-			hasInfo = hasInfo || g.hasInfo
+			hasInfo[file] = hasInfo[file] || g.hasInfo
+			writers[g.writer] = true
 			hasZones = hasZones || g.precision == withZone
 			if g.precision == withoutZone || g.precision == withoutYear {
 				zoneless = append(zoneless, file)
@@ -52,9 +55,6 @@ func (r *reader) keepLogs() []*segment {
 			r.noteSegment(g, file)
 		}
 
-		if hasLog && !hasInfo {
-			r.notes.add(hiddenByLevel, file)
-		}
 		if s.lacksTimes {
 			r.notes.add(untimed, file)
 		}
@@ -65,6 +65,14 @@ func (r *reader) keepLogs() []*segment {
 		if !ok {
 			r.notes.add(noLines, file)
 		}
+	}
+	for file, ok := range hasInfo {
+		if !ok {
+			r.notes.add(hiddenByLevel, file)
+		}
+	}
+	if len(writers) == 1 { // a single log needs no name
+		r.notes[guessed] = nil
 	}
 	if hasZones {
 		r.notes[mixedZones] = zoneless

@@ -18,10 +18,10 @@ var (
 var hints = []*Hint{
 	JoinSucceeded, normal,
 	noAddress, portInUse,
-	otherKey, noEncryption, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
+	otherKey, noEncryption, unencrypted, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
 	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Isolated,
 	UnexpectedPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
-	largeState, overload, foreignHTTP, foreignTraffic, UnknownError,
+	cannotStart, largeState, overload, foreignHTTP, foreignTraffic, UnknownError,
 }
 
 // These hints are about an agent that does not start.
@@ -45,6 +45,16 @@ var (
 			`failed to start tcp listener`, `failed to start tls tcp listener`, `failed to start udp listener`,
 		},
 	}
+
+	// cannotStart is for the reasons that no other hint has.
+	cannotStart = &Hint{
+		Name: "cannot start", Class: OfAgent,
+		Meaning: "the agent cannot start memberlist or Serf",
+		Remedy:  "Correct what the end of the quoted line reports.",
+		phrases: []string{
+			`failed to create memberlist`, `failed to start (the |lan |wan )?serf`, `unable to initialize gossip mesh`,
+		},
+	}
 )
 
 // These hints are about settings on which the members must agree, or in which they must differ.
@@ -59,11 +69,20 @@ var (
 	}
 	noEncryption = &Hint{
 		Name: "no encryption", Class: OfSetup, HasTwoEnds: true,
-		Meaning: "only one side encrypts its gossip",
-		Remedy: "Give all agents the same encryption key, unless the address is that of another program, such as a " +
-			"health check.",
+		Meaning:  "only one side encrypts its gossip",
+		Remedy:   "Give all agents the same encryption key.",
 		Settings: keySettings,
-		phrases:  []string{`remote state is not encrypted`, `encryption is not configured`, `decrypt packet failed`},
+		phrases:  []string{`encryption is not configured`, `failed to join \S+: .*remote state is not encrypted`},
+	}
+
+	// unencrypted is for the receiver of plain text, which cannot tell an agent from another program.
+	unencrypted = &Hint{
+		Name: noEncryption.Name, Class: OfAgent,
+		Meaning: "a scraper, or an agent without the key, connects without encryption",
+		Remedy: "A scraper or a health check does no harm, and belongs on the HTTP port. An agent needs the key of " +
+			"the pool.",
+		Settings: keySettings,
+		phrases:  []string{`remote state is not encrypted`, `decrypt packet failed`},
 	}
 	otherTLS = &Hint{
 		Name: "other TLS", Class: OfSetup,

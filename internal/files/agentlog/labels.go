@@ -17,7 +17,7 @@ type labeler struct {
 	familyCount int
 }
 
-// A memberKey is the name of a member in lower case, or the part of it before a dot.
+// A memberKey is the name of a member in lower case, or the part of it before a dot or a random suffix.
 type memberKey struct {
 	software software
 	name     string
@@ -73,6 +73,7 @@ func (l *labeler) addMember(software software, member nameID) {
 
 	name := strings.ToLower(l.names.texts[member])
 	add(memberKey{software, name, false})
+	add(memberKey{software, withoutSwarmSuffix(name), true})
 	for base, label := cutLastLabel(name); label != ""; base, label = cutLastLabel(base) {
 		add(memberKey{software, base, true})
 	}

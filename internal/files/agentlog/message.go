@@ -150,6 +150,10 @@ func (l *line) readPhrase(text string) bool {
 		l.address = address
 		l.software = max(l.software, p.software)
 		switch p.kind {
+		case Marked:
+			if confirmationsIn(text) >= 2 {
+				l.kind = Confirmed
+			}
 		case startedAs, notified:
 			l.name = l.node
 		case aliased:
@@ -161,6 +165,12 @@ func (l *line) readPhrase(text string) bool {
 		return true
 	}
 	return false
+}
+
+// confirmationsIn returns the number in "(2 peer confirmations)", or -1.
+func confirmationsIn(text string) int {
+	before, _, _ := strings.Cut(text, " peer confirmations)")
+	return number(before[strings.LastIndexByte(before, '(')+1:])
 }
 
 // isPlausible rejects the phrases that other programs log too, and names that cannot be.

@@ -137,6 +137,7 @@ func TestNotes(t *testing.T) {
 		{files{"x": "[INFO] memberlist: Suspect b has failed\n"}, "skipped lines without a date and a time in x;"},
 		{files{"x": consulBanner("b", "dc1") + oldLine(1, "agent: Synced node info")}, "the times in x have no zone"},
 		{files{"x": consulBanner("b", "dc1")}, "no line of x has the level INFO or below"},
+		{files{"x": prefixed("b | ", start(1, "b")) + prefixed("c | ", consulBanner("c", "dc1"))}, ""},
 		{files{"x": suspect(1, "a")}, "the names for x come from file names or prefixes"},
 		{files{"x": suspect(9, "a") + suspect(1, "a")}, "some lines of x do not tell which agent wrote them;"},
 	} {

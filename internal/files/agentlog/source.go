@@ -66,7 +66,7 @@ func isCommon(word string) bool { return slices.Contains(commonWords, strings.To
 // wordsOfOrigin splits an origin, and drops what may differ between the lines of an agent: line numbers, times,
 // weekdays and levels.
 func wordsOfOrigin(origin string) []string {
-	isDelimiter := func(r rune) bool { return r <= ' ' || strings.ContainsRune(`:|[]{}()<>"',`, r) }
+	isDelimiter := func(r rune) bool { return r <= ' ' || strings.ContainsRune(`:|[]{}()<>"',@`, r) }
 
 	var words []string
 	for word := range strings.FieldsFuncSeq(origin, isDelimiter) {

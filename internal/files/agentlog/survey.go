@@ -85,7 +85,8 @@ func (g *segment) findMentions(places []int32) {
 			g.mentions = append(g.mentions, mention{name: e.name, isWAN: e.isWAN, hasJoined: e.kind == Joined})
 			*place = int32(len(g.mentions))
 		}
-		if e.kind == ProbeFailed || e.kind == OnlyTCP || e.kind == Marked || e.kind == Failed {
+		switch e.kind {
+		case ProbeFailed, OnlyTCP, Marked, Confirmed, Failed:
 			g.mentions[*place-1].isAccused = true
 		}
 	}

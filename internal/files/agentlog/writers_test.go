@@ -133,6 +133,10 @@ func TestNames(t *testing.T) {
 	}
 	const mutual = "1 a ProbeFailed b, 2 b ProbeFailed a"
 	checkEvents(t, []eventCase{
+		{"docker service logs", files{"service.log": prefixed("app.0.c36dfe69d479@a | ",
+			oldLine(1, "memberlist: Suspect b-41d717516381 has failed")) + prefixed("app.0.42cb8ac892e5@b | ",
+			oldLine(2, "memberlist: Suspect a-0ccbd0c301aa has failed"))},
+			"1 a-0ccbd0c301aa ProbeFailed b-41d717516381, 2 b-41d717516381 ProbeFailed a-0ccbd0c301aa"},
 		{"an apostrophe", files{"x.log": start(1, "lab's-mac") + join(2, "b")},
 			"1 lab's-mac Started, 2 lab's-mac Joined b"},
 		{"the suffixes of Swarm", files{"x.log": prefixed("Mar 05 16:00:01 a dockerd[9]: ", suspects(1, "b-4a7c90e1b2d4")) +

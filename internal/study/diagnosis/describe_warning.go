@@ -87,7 +87,7 @@ func (p *pool) otherEnd(lines *agentlog.ErrorLines) (name, address string) {
 
 	// A health check may come from the host of a member, and is not from that member.
 	if subject := p.subjectOf(lines); subject != agentlog.Nobody && lines.Hint.Class != agentlog.Harmless {
-		name = p.nameOf(subject)
+		name = cmp.Or(name, p.nameOf(subject))
 		address = cmp.Or(address, p.addressOf(subject))
 	}
 	return name, address

@@ -46,7 +46,8 @@ func Diagnose(logs agentlog.Logs, options Options) *Report {
 	r.conclude()
 
 	// An answer that rests on the error lines needs no time, no level and no name of a writer.
-	if r.Verdict == WrongSetup || (r.shown == nil && r.has(Persists)) {
+	hasOnlyErrors := r.shown == nil && r.Verdict == CannotTell && (r.has(Persists) || r.has(Harmless))
+	if r.Verdict == WrongSetup || hasOnlyErrors {
 		r.Notes = text.OrEmpty(logs.UnreadNotes)
 	}
 	return r
@@ -74,9 +75,11 @@ func (h *history) incidents() (incidents []*Incident) {
 	return append(incidents, e.describe(e.judge(len(incidents)+1)))
 }
 
+// fewAccusations is the number of accusations below which an incident is small.
+const fewAccusations = 20
+
 func (e *evidence) isSmall() bool {
-	const few = 20
-	return len(e.accusations) < few && !slices.ContainsFunc(e.deaths, e.isLasting)
+	return len(e.accusations) < fewAccusations && !slices.ContainsFunc(e.deaths, e.isLasting)
 }
 
 // conclude sets the verdict and the culprits of the report, and chooses the incident to show.

@@ -118,6 +118,14 @@ func (e *evidence) isWidelyKnown(d death) bool {
 	return !e.hasViews || 2*len(d.listings) > e.otherLogs(d.member)
 }
 
+// confirmedDeaths returns the members whose deaths other members have supported, the most involved first.
+func (e *evidence) confirmedDeaths() []id {
+	span := widened(e.span, e.interval)
+	return slices.DeleteFunc(e.involved(), func(member id) bool {
+		return len(between(e.confirmations[member], span.From, span.Until)) == 0
+	})
+}
+
 // involved returns the members that are at an end of an accusation or were declared failed, the most involved first.
 func (e *evidence) involved() []id {
 	listings := make(map[id]int)

@@ -52,10 +52,11 @@ type history struct {
 	accusations []accusation
 	listings    []listing
 
-	refutations map[id][]time.Duration // when each agent refuted a suspicion
-	revivals    map[id][]time.Duration // when each agent refuted its death
-	starts      map[id][]time.Duration
-	probes      map[id][]time.Duration // the times of each agent's failed probes that complete has excused
+	refutations   map[id][]time.Duration // when each agent refuted a suspicion
+	revivals      map[id][]time.Duration // when each agent refuted its death
+	starts        map[id][]time.Duration
+	probes        map[id][]time.Duration // the times of each agent's failed probes that complete has excused
+	confirmations map[id][]time.Duration // when each member was marked as failed with the support of other members
 
 	open        map[id]map[id]int // the index of each listing that has not ended, by member and agent
 	records     int
@@ -102,12 +103,13 @@ func subjectOf(e agentlog.Event) id {
 
 func (p *pool) newHistory() *history {
 	return &history{
-		pool:        p,
-		refutations: make(map[id][]time.Duration),
-		revivals:    make(map[id][]time.Duration),
-		starts:      make(map[id][]time.Duration),
-		probes:      make(map[id][]time.Duration),
-		open:        make(map[id]map[id]int),
+		pool:          p,
+		refutations:   make(map[id][]time.Duration),
+		revivals:      make(map[id][]time.Duration),
+		starts:        make(map[id][]time.Duration),
+		probes:        make(map[id][]time.Duration),
+		confirmations: make(map[id][]time.Duration),
+		open:          make(map[id]map[id]int),
 	}
 }
 
@@ -123,10 +125,8 @@ func (h *history) add(e agentlog.Event) {
 		h.addSignOfLife(h.revivals, e)
 	case agentlog.Started:
 		h.addSignOfLife(h.starts, e)
-	case agentlog.Marked:
-		if !h.hasViews {
-			h.beginListing(e)
-		}
+	case agentlog.Marked, agentlog.Confirmed:
+		h.addTimeout(e)
 	case agentlog.Failed:
 		h.beginListing(e)
 	case agentlog.Joined:
@@ -175,6 +175,17 @@ func (h *history) addSignOfLife(times map[id][]time.Duration, e agentlog.Event) 
 	h.records++
 	if !h.hasViews {
 		h.endListingsBefore(e.Agent, never, e.At)
+	}
+}
+
+// addTimeout records that a suspicion has timed out. With Serf, a further line begins the listing.
+func (h *history) addTimeout(e agentlog.Event) {
+	if e.Kind == agentlog.Confirmed {
+		h.confirmations[e.Member] = append(h.confirmations[e.Member], e.At)
+		h.records++
+	}
+	if !h.hasViews {
+		h.beginListing(e)
 	}
 }
 

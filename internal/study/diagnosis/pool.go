@@ -102,9 +102,15 @@ func hasViews(logs *agentlog.Pool) bool {
 // title returns a name such as "Consul LAN".
 func (p *pool) title() string { return strings.TrimSpace(string(p.Product) + " " + p.Name) }
 
+// theWriter stands for the agent of a single log that does not have its name.
+const theWriter = "the writer"
+
 func (p *pool) nameOf(member id) string {
-	if member == agentlog.Nobody {
+	switch {
+	case member == agentlog.Nobody:
 		return "an unknown agent"
+	case p.hasOneWriter && p.Members[member].IsNameGuessed:
+		return theWriter
 	}
 	return p.Members[member].Name
 }

@@ -121,10 +121,16 @@ func (e *evidence) doubtReason(f finding) string {
 		return fmt.Sprintf("The others lost contact with %s, which also happens when a pod is replaced. The log "+
 			"of the earlier container tells (kubectl logs --previous).", leads)
 	case nameless:
+		if e.hasOneWriter {
+			return "The writer of the log stands out, but no line has its name."
+		}
 		return fmt.Sprintf("The writer of the log %s stands out, but no line has its name.", leads)
 	}
 
+	confirmed := someNames(e.namesOf(e.confirmedDeaths()))
 	switch {
+	case confirmed != "" && !e.hasEnoughLogs():
+		return fmt.Sprintf("Other members could not reach %s either (peer confirmations), so check there first.", confirmed)
 	case len(e.logs) == 0:
 		return "The lines do not say which agent wrote them."
 	case len(e.logs) == 1:

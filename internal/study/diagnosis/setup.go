@@ -1,9 +1,7 @@
 package diagnosis
 
 import (
-	"net/netip"
 	"slices"
-	"time"
 
 	"gossip/internal/files/agentlog"
 )
@@ -13,7 +11,9 @@ import (
 // lacksUDP reports whether TCP has answered so many of all accusations that packet loss cannot be the cause. Hearsay
 // counts among all, because a probe that TCP has answered causes no suspicion. In logs at the level WARN, it is the
 // only sign of the other failed probes.
-func lacksUDP(onlyTCP, all int) bool { return onlyTCP >= 3 && float64(onlyTCP) >= 0.9*float64(all) }
+func lacksUDP(onlyTCP, all int) bool { return onlyTCP >= 3 && isNearlyAll(onlyTCP, all) }
+
+func isNearlyAll(part, all int) bool { return 10*part >= 9*all }
 
 // withSetup replaces a finding if a wrong setup explains the incident, and remembers that cause for the warnings.
 func (e *evidence) withSetup(f finding) finding {
@@ -104,13 +104,8 @@ func countOnlyTCP(accusations []accusation) (count int) {
 
 // unreachable returns the members that run, but that the others cannot reach at their addresses.
 func (e *evidence) unreachable() (members []id) {
-	var network netip.Prefix
-	if len(e.deaths) > 0 {
-		network = e.networkOfLiving()
-	}
-
 	for member := range e.deathsOf {
-		if e.addressOf(member) != "" && (e.isOnlyOutbound(member) || e.failsInOtherNetwork(member, network)) {
+		if e.addressOf(member) != "" && e.isOnlyOutbound(member) {
 			members = append(members, member)
 		}
 	}
@@ -131,44 +126,4 @@ func (e *evidence) isOnlyOutbound(member id) bool {
 	}
 
 	return lacksUDP(countOnlyTCP(made), len(made)) && len(received) > 0 && countOnlyTCP(received) == 0
-}
-
-// failsInOtherNetwork reports whether a member has an address outside a network, was declared failed as soon as it had
-// joined, and has not ended then.
-func (e *evidence) failsInOtherNetwork(member id, network netip.Prefix) bool {
-	address, err := netip.ParseAddr(e.addressOf(member))
-	if err != nil || !network.IsValid() || network.Contains(address) {
-		return false
-	}
-
-	first := e.deathsOf[member][0]
-	arrival, hasArrived := e.arrivals[member]
-	failsAtOnce := hasArrived && first.from-arrival <= e.intervals(briefTime)
-
-	const sign = 10 * time.Second // how long a log must go on to show that its writer runs
-	keepsRunning := first.until != never || e.endOfLog(member) > first.from+sign
-	return failsAtOnce && keepsRunning && len(e.starts[member]) < 2
-}
-
-// networkOfLiving returns the /16 or else the /8 that has all members that most agents never declared failed. It is
-// invalid if there is none.
-func (e *evidence) networkOfLiving() netip.Prefix {
-	var addresses []netip.Addr
-	for _, member := range e.present {
-		address, err := netip.ParseAddr(e.addressOf(member))
-		if err == nil && !slices.ContainsFunc(e.deathsOf[member], e.isWidelyKnown) {
-			addresses = append(addresses, address)
-		}
-	}
-	if addresses == nil {
-		return netip.Prefix{}
-	}
-
-	for _, bits := range []int{16, 8} {
-		network := netip.PrefixFrom(addresses[0], bits).Masked()
-		if !slices.ContainsFunc(addresses, func(a netip.Addr) bool { return !network.Contains(a) }) {
-			return network
-		}
-	}
-	return netip.Prefix{}
 }

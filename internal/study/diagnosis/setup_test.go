@@ -50,18 +50,16 @@ func TestWrongSetups(t *testing.T) {
 		"serf-key-missing":            {"no encryption", "app-larch3 has not joined"},
 		"serf-udp-all":                {"no UDP", "Open the gossip port for UDP"},
 
-		"written-advertise-same":        {"same address", "ibis (172.17.0.3)"},
-		"written-advertise-unreachable": {"unreachable", "owl (172.17.0.4)"},
-		"written-join-dns":              {"join not resolved", "store-0, store-1 and store-2 have not joined"},
-		"written-join-refused":          {"join refused", "about 10.64.1.5:8301"},
-		"written-key-differs":           {"other key", "quartz has not joined"},
-		"written-key-missing":           {"no encryption", "about 10.65.1.9"},
-		"written-label-alloy":           {"other label", `"edge": from=10.67.1.6`},
-		"written-label-dskit":           {"other label", `"traces": from=10.67.0.40`},
-		"written-name-twice":            {"same name", "worker (10.66.0.27:8301)"},
-		"written-name-untimed":          {"same name", "sched.global (10.66.1.3:4648)"},
-		"written-tcp-closed":            {"no TCP", "about iris (10.63.0.14:8301)"},
-		"written-udp-everywhere":        {"no UDP", "This explains 134 failed probes."},
+		"written-advertise-same": {"same address", "ibis (172.17.0.3)"},
+		"written-join-dns":       {"join not resolved", "store-0, store-1 and store-2 have not joined"},
+		"written-join-refused":   {"join refused", "about 10.64.1.5:8301"},
+		"written-key-differs":    {"other key", "quartz has not joined"},
+		"written-label-alloy":    {"other label", `"edge": from=10.67.1.6`},
+		"written-label-dskit":    {"other label", `"traces": from=10.67.0.40`},
+		"written-name-twice":     {"same name", "worker (10.66.0.27:8301)"},
+		"written-name-untimed":   {"same name", "sched.global (10.66.1.3:4648)"},
+		"written-tcp-closed":     {"no TCP", "about iris (10.63.0.14:8301)"},
+		"written-udp-everywhere": {"no UDP", "This explains 134 failed probes."},
 	} {
 		r := diagnoseFiles(t, []string{filepath.Join("testdata", "setup", set)})
 		answer := answerOf(t, r)
@@ -87,6 +85,8 @@ func TestLikelyCauses(t *testing.T) {
 		"consul-port-in-use":             {"cannot listen", "kestrel-03 logged 1 line"},
 		"consul-tcp-all-later":           {"no TCP", "node-maple1 (172.28.18.46:8301)"},
 		"consul-tcp-one-long":            {"no TCP", "logged 1 line about infra-maple3"},
+		"written-advertise-unreachable":  {"no TCP", "owl advertises 172.17.0.4"},
+		"written-key-missing":            {"no encryption", "about 10.65.1.9"},
 		"written-no-address-dskit":       {"no address", "writer-0 logged 1 line"},
 		"written-no-address-serf":        {"no address", "The setting is -advertise."},
 		"written-tcp-errors-only":        {"no TCP", "about kale (10.63.1.7:8301)"},
@@ -184,6 +184,13 @@ func TestHealthyMustBeEarned(t *testing.T) {
 	t.Parallel()
 	const unknown = "Failed to decode ack response: msgpack decode error [pos 1] from=192.0.2.2:8301"
 	const key = "failed to receive: No installed keys could decrypt the message from=192.0.2.9:4001"
+	const plainText = "failed to receive: Encryption is configured but remote state is not encrypted from=192.0.2.9:4001"
+	const timeout = "Push/Pull with yew failed: dial tcp 192.0.2.3:8301: i/o timeout"
+	const conflict = "Conflicting address for yew. Mine: 192.0.2.3:8301 Theirs: 192.0.2.8:8301 Old state: 2"
+	leave := func(second int, name string) string {
+		return agentLine("oak", second, "INFO", "serf: EventMemberLeave: "+name+" 192.0.2.7")
+	}
+
 	for name, c := range map[string]struct {
 		logs    string
 		verdict Verdict
@@ -202,6 +209,20 @@ func TestHealthyMustBeEarned(t *testing.T) {
 			agentLogs(true, errorsOfOak(30, 1190, "handler queue full")), CannotTell, "the agent is overloaded"},
 		"a wrong key":     {agentLogs(true, errorsOfOak(30, 1190, key)), WrongSetup, "about 192.0.2.9"},
 		"a corrected key": {agentLogs(true, errorsOfOak(30, 300, key)), Healthy, "that has stopped"},
+		"a scraper on an encrypted port": {
+			agentLogs(true, errorsOfOak(30, 1190, plainText)), CannotTell,
+			"Likely cause: a scraper, or an agent without the key, connects without encryption. oak logged 39 lines " +
+				"about 192.0.2.9"},
+		"a closed port": {agentLogs(true, errorsOfOak(1100, 1190, timeout)), WrongSetup, "about yew"},
+		"one timeout":   {agentLogs(true, errorsOfOak(1190, 1190, timeout)), CannotTell, "Likely cause"},
+		"timeouts of members that leave": {
+			agentLogs(true, leave(1100, "elm")+errorsOfOak(1110, 1110, timeout)+
+				leave(1180, "yew")+errorsOfOak(1190, 1190, timeout)),
+			Healthy, "shut down in good order"},
+		"a new address that the pool has accepted": {
+			agentLogs(true, errorsOfOak(1100, 1100, conflict)+
+				agentLine("oak", 1150, "INFO", "serf: EventMemberJoin: yew 192.0.2.8")),
+			Healthy, "that has stopped"},
 		"a bad one of several join addresses": {
 			agentLogs(true, errorsOfOak(30, 1190, "Failed to resolve x.test: lookup x.test: no such host")),
 			CannotTell, "Unresolved: a join address does not resolve"},
@@ -210,48 +231,6 @@ func TestHealthyMustBeEarned(t *testing.T) {
 
 		assert.Equal(t, c.verdict, r.Verdict, name)
 		assert.Contains(t, answerOf(t, r), c.words, name)
-	}
-}
-
-func TestAFewPastedLines(t *testing.T) {
-	t.Parallel()
-	const refused = "* Failed to join 192.0.2.4: dial tcp 192.0.2.4:7946: connect: connection refused\n"
-	alertmanager := func(second int, rest string) string {
-		return fmt.Sprintf("level=debug ts=2026-03-05T10:00:0%dZ component=cluster %s\n", second, rest)
-	}
-	for _, c := range []struct {
-		lines   string
-		verdict Verdict
-		words   string
-	}{
-		{"[ERR] memberlist: Push/Pull with yew failed: dial tcp 192.0.2.4:7946: i/o timeout\n", CannotTell,
-			"Error lines (memberlist) Likely cause"},
-		{refused, CannotTell, "about 192.0.2.4:7946"},
-		{refused + "joined memberlist cluster\n", CannotTell, "The join succeeded later"},
-		{"Was able to connect to yew but other probes failed\n", CannotTell, "not over UDP"},
-		{`caller=memberlist_logger.go:74 level=warn msg="Was able to connect to yew but other probes failed"` + "\n",
-			CannotTell, "The replies need a new TCP connection"},
-		{alertmanager(1, "received=NotifyJoin node=01B addr=192.0.2.2:9094") +
-			alertmanager(9, `msg=reconnect result=failure err="`+strings.TrimSpace(refused)+`"`),
-			CannotTell, "The agent is in the pool"},
-		{"level=debug component=cluster received=NotifyJoin node=01A addr=192.0.2.1:9094\n" + refused,
-			CannotTell, "about 192.0.2.4:7946"},
-		{agentLine("oak", 1, "INFO", "serf: EventMemberJoin: oak 192.0.2.1") +
-			agentLine("oak", 1, "INFO", "agent: Started DNS server") +
-			agentLine("oak", 2, "INFO", "serf: EventMemberJoin: elm 192.0.2.2") +
-			agentLine("oak", 3, "WARN", "memberlist: Failed to resolve x.test: lookup x.test: no such host"),
-			CannotTell, "The join succeeded later"},
-		{agentLine("oak", 1, "WARN", "serf: Failed to join 192.0.2.2: Conflicting address for elm") +
-			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
-		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
-		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
-		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", CannotTell, "arrive at another"},
-		{"[ERR] memberlist: Failed to frob \x1b]0;x\a\n", CannotTell, `Failed to frob \x1b]0;x\x07`},
-	} {
-		r := diagnoseText(t, c.lines)
-
-		assert.Equal(t, c.verdict, r.Verdict, c.lines)
-		assert.Contains(t, answerOf(t, r), c.words, c.lines)
 	}
 }
 
@@ -279,4 +258,13 @@ func TestAMemberThatProbesNewMembersDoesNotStall(t *testing.T) {
 	}
 
 	assert.NotContains(t, found(Diagnose(logs, Options{})), Stalls)
+}
+
+func TestAMemberBehindAFirewallIsUnreachableInAnyNetwork(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob(filepath.Join("testdata", "setup", "consul-advertise-one", "*.log"))
+	require.NoError(t, err)
+	files = rewritten(t, files, strings.NewReplacer("172.17.0.2", "10.88.5.2").Replace)
+
+	assert.Contains(t, answerOf(t, diagnoseFiles(t, files)), "Wrong setup: a member has joined, but")
 }

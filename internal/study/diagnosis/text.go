@@ -139,9 +139,14 @@ func (i *Incident) write(page text.Page, hasLikelyCause bool) {
 	}
 
 	page.Printf("\n")
-	i.writeTimeline(page)
-	page.Printf("\n")
-	writeParagraph(page, strings.Join(i.deathSentences(), " "))
+	facts := i.deathSentences()
+	if i.needsTimeline() {
+		i.writeTimeline(page)
+		page.Printf("\n")
+	} else if i.Accusations > 0 {
+		facts = slices.Insert(facts, 0, i.probeSentence())
+	}
+	writeParagraph(page, strings.Join(facts, " "))
 }
 
 // consequences returns words such as "12 failed probes, and why members were declared failed (3 times)".
@@ -166,7 +171,8 @@ var kinds = []struct {
 	{Stalls, "stalls", "stall", "Check CPU, swap and VM pauses."},
 	{Crashed, "crashed", "crashed", ""},
 	{Restarted, "restarted", "restarted", ""},
-	{Unknown, "does not answer", "do not answer", "Only an agent's own log of that time shows why."},
+	{Unknown, "does not answer", "do not answer",
+		"Only an agent's own log of that time, at the level INFO, shows why."},
 }
 
 // writeCulprits gives the evidence for each culprit. Several with one kind of trouble share an item instead.

@@ -17,6 +17,23 @@ const (
 	labelWidth = 24
 )
 
+// needsTimeline reports whether an incident has more to show than a sentence can say.
+func (i *Incident) needsTimeline() bool {
+	hasVerdictOfSeveralLogs := i.Verdict != CannotTell && i.Logs > 1
+	return hasVerdictOfSeveralLogs || i.Accusations >= fewAccusations
+}
+
+// probeSentence says whose probes have failed, as in "3 probes of yew and elm failed."
+func (i *Incident) probeSentence() string {
+	var accused []string
+	for _, c := range i.Counts {
+		if c.Accused > 0 {
+			accused = append(accused, c.Name)
+		}
+	}
+	return fmt.Sprintf("%s of %s failed.", text.Count(i.Accusations, "probe"), someNames(i.shortNames(accused...)))
+}
+
 // writeTimeline prints the counts of the most involved members, each with its row of the timeline.
 func (i *Incident) writeTimeline(page text.Page) {
 	p := i.picture
@@ -134,6 +151,8 @@ func (i *Incident) subjectOf(d Death) string {
 	switch {
 	case i.Logs == 0:
 		return "Unknown agents"
+	case slices.Equal(d.By, []string{theWriter}):
+		return text.Capitalized(theWriter)
 	case d.Agents > 1 && !i.picture.hasViews: // only the agents whose timers have expired log the death
 		return "Several agents"
 	case d.ByMost:

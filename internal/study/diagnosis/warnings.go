@@ -124,17 +124,17 @@ func (w weighing) lastingStatus(c clue) Status {
 
 // weighAgainstOutages weighs a clue whose lines also appear while a member is down, leaves or loses packets.
 func (w weighing) weighAgainstOutages(c clue) (clue, Status) {
-	count := c.count()
 	isUnexplained := func(_ *agentlog.ErrorLines, at time.Duration) bool {
-		return !w.isNearLeave(at) && w.incidentAt(at, c.hint, count) == nil
+		return !w.isNearLeave(at) && w.incidentAt(at) == nil
 	}
 	unexplained := c.onlyAt(isUnexplained)
 	if goesOn(unexplained.times(), w.end) {
 		return unexplained, w.lastingStatus(unexplained)
 	}
 
+	count := c.count()
 	during := c.onlyAt(func(_ *agentlog.ErrorLines, at time.Duration) bool {
-		incident := w.incidentAt(at, c.hint, count)
+		incident := w.incidentAt(at)
 		return incident != nil && mayExplain(c.hint, count, incident)
 	})
 	if during.lines != nil {
@@ -148,25 +148,19 @@ func (w weighing) weighAgainstOutages(c clue) (clue, Status) {
 func mayExplain(hint *agentlog.Hint, lines int, i *Incident) bool {
 	switch {
 	case hint == agentlog.NoUDP:
-		return i.Verdict == CannotTell && i.FailedProbes == 0
+		return i.Verdict == CannotTell && isNearlyAll(i.OnlyTCP, i.Accusations)
 	case hint == agentlog.NoTCP, hint.IsVague, hint.Class == agentlog.OfStart:
 		return i.Verdict == CannotTell && 2*lines >= i.Accusations
 	}
 	return true
 }
 
-// incidentAt returns an incident that can explain one of so many lines of a hint, or nil.
-func (w weighing) incidentAt(at time.Duration, hint *agentlog.Hint, lines int) *Incident {
+// incidentAt returns an incident that can explain an error line, or nil.
+func (w weighing) incidentAt(at time.Duration) *Incident {
 	const margin = time.Minute // memberlist goes on sending to a dead member for a while
 	when := w.timeOf(at)
 	for _, i := range w.incidents {
-		if when.Before(i.From.Add(-margin)) || when.After(i.Until.Add(margin)) {
-			continue
-		}
-
-		// An outage fails more probes than connections, unless the probes are connections too.
-		isSlight := i.Verdict == CannotTell && len(i.Deaths) == 0 && i.Accusations < lines
-		if hint != agentlog.NoTCP || w.hasOnlyTCP || !isSlight {
+		if !when.Before(i.From.Add(-margin)) && !when.After(i.Until.Add(margin)) {
 			return i
 		}
 	}

@@ -26,16 +26,16 @@ import (
 const diagnoseHelp = `
 Find out from logs why members of a cluster cannot join, or are repeatedly declared failed (flapping). The command
 reads the logs of Consul, Serf, Nomad, Loki, Mimir, Alertmanager, Docker Swarm or another program that uses
-memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input. For a wrong
-setup, a few pasted error lines are enough.
+memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input. A few
+pasted error lines are enough for a likely cause.
 
 The command gives one of these verdicts:
 
-  wrong setup    it quotes an error line, and gives its cause and its remedy
+  wrong setup    it quotes the line that proves it, and gives the remedy
   culprits       it names the members at fault, each with its kind of trouble
   partition      it names the sides of the partition
   spread evenly  there is trouble, but no member stands out
-  cannot tell    it blames nobody, and names the logs to fetch next
+  cannot tell    it names a likely cause, or the logs to fetch next
   healthy        no probe failed, and no error persists
 
 Unless the setup is wrong, it then shows who declared whom failed, and a gossip simulate command that approximates

@@ -1,0 +1,115 @@
+package diagnosis
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAFewPastedLines(t *testing.T) {
+	t.Parallel()
+	const refused = "* Failed to join 192.0.2.4: dial tcp 192.0.2.4:7946: connect: connection refused\n"
+	alertmanager := func(second int, rest string) string {
+		return fmt.Sprintf("level=debug ts=2026-03-05T10:00:0%dZ component=cluster %s\n", second, rest)
+	}
+	for _, c := range []struct {
+		lines   string
+		verdict Verdict
+		words   string
+	}{
+		{"[ERR] memberlist: Push/Pull with yew failed: dial tcp 192.0.2.4:7946: i/o timeout\n", CannotTell,
+			"Error lines (memberlist) Likely cause"},
+		{refused, CannotTell, "about 192.0.2.4:7946"},
+		{refused + "joined memberlist cluster\n", CannotTell, "The join succeeded later"},
+		{"Was able to connect to yew but other probes failed\n", CannotTell, "not over UDP"},
+		{`caller=memberlist_logger.go:74 level=warn msg="Was able to connect to yew but other probes failed"` + "\n",
+			CannotTell, "The replies need a new TCP connection"},
+		{alertmanager(1, "received=NotifyJoin node=01B addr=192.0.2.2:9094") +
+			alertmanager(9, `msg=reconnect result=failure err="`+strings.TrimSpace(refused)+`"`),
+			CannotTell, "The agent is in the pool"},
+		{"level=debug component=cluster received=NotifyJoin node=01A addr=192.0.2.1:9094\n" + refused,
+			CannotTell, "about 192.0.2.4:7946"},
+		{agentLine("oak", 1, "INFO", "serf: EventMemberJoin: oak 192.0.2.1") +
+			agentLine("oak", 1, "INFO", "agent: Started DNS server") +
+			agentLine("oak", 2, "INFO", "serf: EventMemberJoin: elm 192.0.2.2") +
+			agentLine("oak", 3, "WARN", "memberlist: Failed to resolve x.test: lookup x.test: no such host"),
+			CannotTell, "The join succeeded later"},
+		{agentLine("oak", 1, "WARN", "serf: Failed to join 192.0.2.2: Conflicting address for elm") +
+			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
+		{"[ERROR] agent: Error starting agent: error=\"Failed to start lan serf: open x.snapshot: permission denied\"\n",
+			CannotTell, "x.snapshot: permission denied"},
+		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
+		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
+		{"Got ping for unexpected node 'yew' from=192.0.2.4:7946\n", CannotTell, "arrive at another"},
+		{"[ERR] memberlist: Failed to frob \x1b]0;x\a\n", CannotTell, `Failed to frob \x1b]0;x\x07`},
+	} {
+		r := diagnoseText(t, c.lines)
+
+		assert.Equal(t, c.verdict, r.Verdict, c.lines)
+		assert.Contains(t, answerOf(t, r), c.words, c.lines)
+	}
+}
+
+// deathOfYew returns three lines without the name of their writer.
+func deathOfYew(confirmations int) string {
+	marking := fmt.Sprintf("Marking yew as failed, suspect timeout reached (%d peer confirmations)", confirmations)
+	return "2026/03/05 10:00:03 [INFO] memberlist: Suspect yew has failed, no acks received\n" +
+		"2026/03/05 10:00:07 [INFO] memberlist: " + marking + "\n" +
+		"2026/03/05 10:00:07 [INFO] serf: EventMemberFailed: yew 192.0.2.3\n"
+}
+
+func TestAShortPasteGetsAShortAnswer(t *testing.T) {
+	t.Parallel()
+	r := diagnoseText(t, deathOfYew(0))
+
+	assert.Equal(t, "1 log of 1 member (Serf), 2026-03-05 10:00:03 to 10:00:07 UTC "+
+		"Cannot tell which member is at fault. One log cannot show whether its writer is at fault, or the members that "+
+		"it accuses. Fetch next: the logs of yew. "+
+		"1 probe of yew failed. The writer declared yew failed at 10:00:07.", answerOf(t, r))
+
+	encoded, err := json.Marshal(r)
+	require.NoError(t, err)
+	assert.NotContains(t, string(encoded), "stdin")
+}
+
+func TestAHarmlessPasteAsksForNothing(t *testing.T) {
+	t.Parallel()
+	r := diagnoseText(t, "2026/03/05 10:00:03 [ERR] memberlist: Received invalid msgType (71) from=192.0.2.9:4001\n")
+
+	assert.True(t, strings.HasSuffix(answerOf(t, r), "point it at the HTTP port."), answerOf(t, r))
+}
+
+func TestConfirmationsNameALeadButNoCulprit(t *testing.T) {
+	t.Parallel()
+	const lead = "Other members could not reach yew either"
+	for confirmations, isLead := range []bool{false, false, true, true} {
+		r := diagnoseText(t, deathOfYew(confirmations))
+
+		assert.Equal(t, isLead, strings.Contains(answerOf(t, r), lead), confirmations)
+		assert.Equal(t, CannotTell, r.Verdict)
+		assert.Len(t, r.Incidents[0].Deaths, 1)
+	}
+}
+
+// A refutation shows a probe that has failed over TCP too.
+func TestAPasteOfPacketLossDoesNotSuggestAClosedPort(t *testing.T) {
+	t.Parallel()
+	r := diagnoseText(t,
+		"2026/03/05 10:00:03 [WARN] memberlist: Was able to connect to yew but other probes failed\n"+
+			"2026/03/05 10:00:05 [WARN] memberlist: Refuting a suspect message (from: elm)\n")
+
+	assert.NotContains(t, answerOf(t, r), "Likely cause")
+}
+
+// The other logs go on, and that of the agent ends with its error.
+func TestAFatalErrorDoesNotCountAsStopped(t *testing.T) {
+	t.Parallel()
+	fatal := `fir | 2026-03-05T10:00:01.000Z [ERROR] agent: Error starting agent: error="Failed to create memberlist: x"`
+	r := diagnoseText(t, agentLogs(true, "")+fatal+"\n")
+
+	assert.Contains(t, answerOf(t, r), "Likely cause: the agent cannot start")
+}
