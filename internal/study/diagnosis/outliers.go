@@ -208,7 +208,8 @@ func (t *tally) test(member id) binomial {
 	}
 
 	// The own log counts in full, even if it covers only a part of the incident. That favors the member.
-	ownShare := 1 / (1 + max(0, t.writers-t.coveredShare(member, t.span)))
+	otherWriters := min(t.writers-t.coveredShare(member, t.span), float64(t.otherLogs(member)))
+	ownShare := 1 / (1 + max(0, otherWriters))
 	atAnEnd := binomial{hits: named.hits + t.written[member], trials: t.total, p: 1 - (1-ownShare)*(1-named.p)}
 	if atAnEnd.logChance() < named.logChance() {
 		return atAnEnd

@@ -40,7 +40,7 @@ func TestAFewPastedLines(t *testing.T) {
 			CannotTell, "The join succeeded later"},
 		{agentLine("oak", 1, "WARN", "serf: Failed to join 192.0.2.2: Conflicting address for elm") +
 			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
-		{"[ERROR] agent: Error starting agent: error=\"Failed to start lan serf: open x.snapshot: permission denied\"\n",
+		{"[ERROR] agent: Error starting agent: Failed to start lan serf: open x.snapshot: permission denied\n",
 			CannotTell, "x.snapshot: permission denied"},
 		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
 		{"Got ping for unexpected node 'yew' from=127.0.0.1:7946\n", WrongSetup, "receives its own pings"},
@@ -67,8 +67,8 @@ func TestAShortPasteGetsAShortAnswer(t *testing.T) {
 	r := diagnoseText(t, deathOfYew(0))
 
 	assert.Equal(t, "1 log of 1 member (Serf), 2026-03-05 10:00:03 to 10:00:07 UTC "+
-		"Cannot tell which member is at fault. One log cannot show whether its writer is at fault, or the members that "+
-		"it accuses. Fetch next: the logs of yew. "+
+		"Cannot tell which member is at fault. One log cannot show whether its writer is at fault, or the members "+
+		"that it accuses. Fetch next: the logs of yew. "+
 		"1 probe of yew failed. The writer declared yew failed at 10:00:07.", answerOf(t, r))
 
 	encoded, err := json.Marshal(r)
@@ -108,7 +108,7 @@ func TestAPasteOfPacketLossDoesNotSuggestAClosedPort(t *testing.T) {
 // The other logs go on, and that of the agent ends with its error.
 func TestAFatalErrorDoesNotCountAsStopped(t *testing.T) {
 	t.Parallel()
-	fatal := `fir | 2026-03-05T10:00:01.000Z [ERROR] agent: Error starting agent: error="Failed to create memberlist: x"`
+	fatal := `fir | 2026-03-05T10:00:01.000Z [ERROR] agent: Error starting agent: Failed to create memberlist: x`
 	r := diagnoseText(t, agentLogs(true, "")+fatal+"\n")
 
 	assert.Contains(t, answerOf(t, r), "Likely cause: the agent cannot start")

@@ -197,6 +197,14 @@ func TestLogsWithOnlyWarningsDoNotTurnLossIntoAClosedPort(t *testing.T) {
 	}
 }
 
+func TestOneLogWithOnlyWarningsDoesNotBlameItsWriter(t *testing.T) {
+	t.Parallel()
+	files, _ := logsOf(t, "uniform-heavy")
+	for _, file := range withoutInfo(t, files) {
+		assert.Empty(t, diagnoseFiles(t, []string{file}).Culprits, file)
+	}
+}
+
 // A loss is fitted only to the culprit's counts in a small pool. This test compares the counts of the whole pool.
 func TestDraftsGiveAboutTheCountsOfTheLogs(t *testing.T) {
 	t.Parallel()

@@ -130,7 +130,8 @@ func (e *evidence) doubtReason(f finding) string {
 	confirmed := someNames(e.namesOf(e.confirmedDeaths()))
 	switch {
 	case confirmed != "" && !e.hasEnoughLogs():
-		return fmt.Sprintf("Other members could not reach %s either (peer confirmations), so check there first.", confirmed)
+		return fmt.Sprintf("Other members could not reach %s either (peer confirmations), so check there first.",
+			confirmed)
 	case len(e.logs) == 0:
 		return "The lines do not say which agent wrote them."
 	case len(e.logs) == 1:

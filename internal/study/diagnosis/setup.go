@@ -30,8 +30,8 @@ func (e *evidence) withSetup(f finding) finding {
 		return e.blameSetup(agentlog.Unreachable)
 	}
 
-	// Loss and partitions leave these lines too, so they never replace a culprit or a partition. Only a log at the level
-	// INFO shows whether other probes have failed over TCP too.
+	// Loss and partitions leave these lines too, so they never replace a culprit or a partition. Only a log at the
+	// level INFO shows whether other probes have failed over TCP too.
 	hasLinesOfUDP := slices.ContainsFunc(e.clues, func(c clue) bool { return c.hint == agentlog.NoUDP })
 	switch {
 	case !hasLinesOfUDP || e.countInfoLogs() == 0:

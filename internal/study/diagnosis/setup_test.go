@@ -184,7 +184,7 @@ func TestHealthyMustBeEarned(t *testing.T) {
 	t.Parallel()
 	const unknown = "Failed to decode ack response: msgpack decode error [pos 1] from=192.0.2.2:8301"
 	const key = "failed to receive: No installed keys could decrypt the message from=192.0.2.9:4001"
-	const plainText = "failed to receive: Encryption is configured but remote state is not encrypted from=192.0.2.9:4001"
+	const plainText = "Encryption is configured but remote state is not encrypted from=192.0.2.9:4001"
 	const timeout = "Push/Pull with yew failed: dial tcp 192.0.2.3:8301: i/o timeout"
 	const conflict = "Conflicting address for yew. Mine: 192.0.2.3:8301 Theirs: 192.0.2.8:8301 Old state: 2"
 	leave := func(second int, name string) string {
@@ -211,8 +211,8 @@ func TestHealthyMustBeEarned(t *testing.T) {
 		"a corrected key": {agentLogs(true, errorsOfOak(30, 300, key)), Healthy, "that has stopped"},
 		"a scraper on an encrypted port": {
 			agentLogs(true, errorsOfOak(30, 1190, plainText)), CannotTell,
-			"Likely cause: a scraper, or an agent without the key, connects without encryption. oak logged 39 lines " +
-				"about 192.0.2.9"},
+			"Likely cause: a scraper, or an agent without the key, connects without encryption. " +
+				"oak logged 39 lines about 192.0.2.9"},
 		"a closed port": {agentLogs(true, errorsOfOak(1100, 1190, timeout)), WrongSetup, "about yew"},
 		"one timeout":   {agentLogs(true, errorsOfOak(1190, 1190, timeout)), CannotTell, "Likely cause"},
 		"timeouts of members that leave": {
