@@ -30,7 +30,7 @@ type Class uint8
 const (
 	OfSetup  Class = iota // the lines have no other cause than a wrong setup
 	OfStart               // an agent also writes the lines if it starts before the others, or before the network
-	OfLink                // an agent also writes the lines while a member is down or loses packets
+	OfLink                // an agent also writes the lines while a member is down, returns, or loses packets
 	OfAgent               // the setup may be right, but the lines are not normal
 	Harmless              // the lines are about another program
 	Normal                // healthy agents write the lines too

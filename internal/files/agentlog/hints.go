@@ -111,7 +111,7 @@ var (
 
 	// SameName does not count if the pool later accepts the second address.
 	SameName = &Hint{
-		Name: "same name", Class: OfSetup,
+		Name: "same name", Class: OfLink,
 		Meaning: "two members have the same name, or one has a new address",
 		Remedy: "If the member has returned with a new address, remove its old entry, or wait until it expires. " +
 			"If both addresses are in use, rename one of the agents.",
@@ -293,8 +293,9 @@ var (
 	}
 	foreignTraffic = &Hint{
 		Name: "foreign traffic", Class: Harmless,
-		Meaning: "another program connects to the gossip port, such as a health check or a port scan",
-		Remedy:  "To stop these lines, point it at another port.",
+		Meaning: "connections to the gossip port bring no valid message, as from a health check or a port scan",
+		Remedy: "To stop these lines, point that program at another port. If the sender is a member, check why its " +
+			"connections break.",
 		phrases: []string{
 			`unknown message type.*msgtype`, `invalid msgtype \(`, `failed to read message type.*(eof|reset by peer)`,
 			`failed to receive( and remove the stream label header)?: (eof|read tcp .*reset by peer).* from=`,

@@ -105,6 +105,21 @@ func (p *pool) usesSerf() bool {
 	return p.Product == agentlog.Consul || p.Product == agentlog.Nomad || p.Product == agentlog.Serf
 }
 
+// hasMoved reports whether a clue is about a name with two addresses, and the pool has later taken in a member at the
+// second one. Then the member has changed its address, or has been renamed.
+func (p *pool) hasMoved(c clue) bool {
+	if c.hint != agentlog.SameName {
+		return false
+	}
+
+	end := c.span().Until
+	return slices.ContainsFunc(c.lines, func(lines *agentlog.ErrorLines) bool {
+		return slices.ContainsFunc(p.byAddress[agentlog.HostOf(lines.Target)], func(member id) bool {
+			return p.contacts[member].lastJoin > end
+		})
+	})
+}
+
 // isolatedAgents returns a line for each agent that has started, and has never met another of several members.
 func (p *pool) isolatedAgents() (all []*agentlog.ErrorLines) {
 	if !p.usesSerf() || p.Name == agentlog.WAN || len(p.Members) < 2 {

@@ -39,7 +39,7 @@ func TestAFewPastedLines(t *testing.T) {
 			agentLine("oak", 3, "WARN", "memberlist: Failed to resolve x.test: lookup x.test: no such host"),
 			CannotTell, "The join succeeded later"},
 		{agentLine("oak", 1, "WARN", "serf: Failed to join 192.0.2.2: Conflicting address for elm") +
-			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), WrongSetup, "have the same name"},
+			agentLine("oak", 2, "INFO", "agent: Join cluster completed"), CannotTell, "have the same name"},
 		{"[ERROR] agent: Error starting agent: Failed to start lan serf: open x.snapshot: permission denied\n",
 			CannotTell, "x.snapshot: permission denied"},
 		{"[ERR] memberlist: handler queue full\n[ERR] memberlist: Failed to frob\n", CannotTell, "Failed to frob"},
@@ -69,7 +69,7 @@ func TestAShortPasteGetsAShortAnswer(t *testing.T) {
 	assert.Equal(t, "1 log of 1 member (Serf), 2026-03-05 10:00:03 to 10:00:07 UTC "+
 		"Cannot tell which member is at fault. One log cannot show whether its writer is at fault, or the members "+
 		"that it accuses. Fetch next: the logs of yew. "+
-		"1 probe of yew failed. The writer declared yew failed at 10:00:07.", answerOf(t, r))
+		"1 accusation was made against yew. The writer declared yew failed at 10:00:07.", answerOf(t, r))
 
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)
@@ -112,4 +112,15 @@ func TestAFatalErrorDoesNotCountAsStopped(t *testing.T) {
 	r := diagnoseText(t, agentLogs(true, "")+fatal+"\n")
 
 	assert.Contains(t, answerOf(t, r), "Likely cause: the agent cannot start")
+}
+
+func TestAPeerThatStartedLateIsNotListedWithADeadOne(t *testing.T) {
+	t.Parallel()
+	refusal := func(minute int, address string) string {
+		const format = "2026/03/05 10:%02d:00 [WARN] Failed to join a: dial tcp %s: connection refused\n"
+		return fmt.Sprintf(format, minute, address)
+	}
+	r := diagnoseText(t, refusal(0, "192.0.2.1:9094")+refusal(0, "192.0.2.2:9094")+refusal(5, "192.0.2.2:9094"))
+
+	assert.Equal(t, []string{"192.0.2.2:9094"}, r.Pools[0].Warnings[0].Addresses)
 }

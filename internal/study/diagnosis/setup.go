@@ -50,10 +50,6 @@ func (e *evidence) blameSetup(hint *agentlog.Hint) finding {
 
 // isCausedBy reports whether a clue has many lines during the incident, and their members account for the incident.
 func (e *evidence) isCausedBy(c clue) bool {
-	if e.hasMoved(c) {
-		return false
-	}
-
 	span := widened(e.span, e.intervals(briefTime))
 	members := make(set)
 	count := 0
@@ -68,21 +64,6 @@ func (e *evidence) isCausedBy(c clue) bool {
 	// A damaged packet of a lossy member fails to decrypt too, but that is rare.
 	const accusationsPerLine = 10
 	return count > 0 && accusationsPerLine*count >= len(e.accusations) && e.isExplainedBy(members)
-}
-
-// hasMoved reports whether a clue is about a name with two addresses, and the pool has later taken in a member at the
-// second one. Then the member has changed its address, or has been renamed.
-func (p *pool) hasMoved(c clue) bool {
-	if c.hint != agentlog.SameName {
-		return false
-	}
-
-	end := c.span().Until
-	return slices.ContainsFunc(c.lines, func(lines *agentlog.ErrorLines) bool {
-		return slices.ContainsFunc(p.byAddress[agentlog.HostOf(lines.Target)], func(member id) bool {
-			return p.contacts[member].lastJoin > end
-		})
-	})
 }
 
 // isUDPBlocked reports whether nearly all probes of the incident were answered over TCP. If the logs are enough to show

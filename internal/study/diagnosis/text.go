@@ -144,7 +144,7 @@ func (i *Incident) write(page text.Page, hasLikelyCause bool) {
 		i.writeTimeline(page)
 		page.Printf("\n")
 	} else if i.Accusations > 0 {
-		facts = slices.Insert(facts, 0, i.probeSentence())
+		facts = slices.Insert(facts, 0, i.accusationSentence())
 	}
 	writeParagraph(page, strings.Join(facts, " "))
 }
@@ -248,7 +248,7 @@ func (i *Incident) writeNextStep(page text.Page) {
 
 func writeFetch(page text.Page, names []string) {
 	if len(names) == 0 {
-		writeParagraph(page, "Fetch the logs of more members.")
+		writeParagraph(page, "Fetch the logs of more members, at the level INFO, or debug for Alertmanager.")
 		return
 	}
 	writeParagraph(page, "Fetch next: the logs of "+firstNames(names, maxNames)+".")

@@ -23,15 +23,17 @@ func (i *Incident) needsTimeline() bool {
 	return hasVerdictOfSeveralLogs || i.Accusations >= fewAccusations
 }
 
-// probeSentence says whose probes have failed, as in "3 probes of yew and elm failed."
-func (i *Incident) probeSentence() string {
+// accusationSentence says who was accused.
+func (i *Incident) accusationSentence() string {
 	var accused []string
 	for _, c := range i.Counts {
 		if c.Accused > 0 {
 			accused = append(accused, c.Name)
 		}
 	}
-	return fmt.Sprintf("%s of %s failed.", text.Count(i.Accusations, "probe"), someNames(i.shortNames(accused...)))
+
+	names := someNames(i.shortNames(accused...))
+	return fmt.Sprintf("%s made against %s.", text.CountWere(i.Accusations, "accusation"), names)
 }
 
 // writeTimeline prints the counts of the most involved members, each with its row of the timeline.

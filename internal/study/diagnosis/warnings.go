@@ -57,23 +57,25 @@ func (w weighing) weigh(c clue) (clue, Status) {
 	case w.hasMoved(c):
 		return c, Transient
 	case c.hint == agentlog.SameName && w.usesSerf(): // the lines stop when Serf ends one of the two agents
-		return c, ShowsWrongSetup
+		return c, w.lastingStatus(c)
 	}
 
 	open := c.onlyAt(w.isOpen)
+	failedJoins := open.only(w.hasFailedToJoin)
 	switch {
 	case open.lines == nil && len(w.incidents) > 0:
 		return clue{}, Transient
 	case open.lines == nil:
 		return c, Transient
-	case slices.ContainsFunc(open.lines, w.hasFailedToJoin):
-		return open, w.lastingStatus(open)
-	case c.hint.Class != agentlog.OfSetup:
-		return w.weighAgainstOutages(open)
-	case goesOn(open.times(), w.end):
-		return open, ShowsWrongSetup
+	case c.hint.Class == agentlog.OfSetup:
+		if failedJoins.lines != nil || goesOn(open.times(), w.end) {
+			return open, ShowsWrongSetup
+		}
+		return open, Transient
+	case failedJoins.lines != nil:
+		return failedJoins, w.lastingStatus(failedJoins)
 	}
-	return open, Transient
+	return w.weighAgainstOutages(open)
 }
 
 // isOpen reports whether a line still counts. An error of a start does not if its writer has joined afterwards.
@@ -108,8 +110,6 @@ func (w weighing) lastingStatus(c clue) Status {
 
 	var proof clue
 	switch {
-	case c.hint.Class == agentlog.OfSetup:
-		return ShowsWrongSetup
 	case c.hint.Class == agentlog.OfStart:
 		proof = c.only(w.wouldShowJoin).only(w.hasFailedToJoin)
 	case c.hint.Class == agentlog.OfLink && !wouldFailProbes:
