@@ -3,7 +3,6 @@ package main
 import (
 	"archive/tar"
 	"bytes"
-	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
 	"errors"
@@ -43,9 +42,7 @@ func (f file) install(dir string) error {
 	if err := os.WriteFile(temp, f.content, f.mode()); err != nil {
 		return err
 	}
-	chmodErr := os.Chmod(temp, f.mode()) // WriteFile has applied the umask
-	renameErr := os.Rename(temp, path)
-	return cmp.Or(chmodErr, renameErr)
+	return os.Rename(temp, path)
 }
 
 // checksumLine returns the line for the file in the format of sha256sum.

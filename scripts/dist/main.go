@@ -68,6 +68,9 @@ func install(ctx context.Context, program, prefix string) error {
 		if err := f.install(prefix); err != nil {
 			return fmt.Errorf("install: %w; choose another directory with make install PREFIX=DIR", err)
 		}
+
+		// Like install(1), override the umask, so that all users can run the programs. Some file systems forbid that.
+		_ = os.Chmod(filepath.Join(prefix, f.path), f.mode())
 	}
 	fmt.Println("Installed", filepath.Join(prefix, "bin", "gossip"))
 	return nil

@@ -40,7 +40,7 @@ func newManCommand(c *running.Command) *cobra.Command {
 }
 
 func runGenMan(c *running.Command, root *cobra.Command, dir string) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return fmt.Errorf("create the directory of the man pages: %w", err)
 	}
 
@@ -52,7 +52,7 @@ func runGenMan(c *running.Command, root *cobra.Command, dir string) error {
 		name := strings.ReplaceAll(cmd.CommandPath(), " ", "-")
 		file := name + ".1"
 		content := manPage(name, cmd)
-		if err := os.WriteFile(filepath.Join(dir, file), []byte(content), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, file), []byte(content), 0o666); err != nil {
 			return fmt.Errorf("write a man page: %w", err)
 		}
 		result.Files = append(result.Files, file)

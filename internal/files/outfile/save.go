@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 
@@ -27,11 +28,10 @@ func Check(what, path string) error {
 	}
 
 	// Check that Save can create its temporary file.
-	dir := filepath.Dir(path)
-	probe, err := os.CreateTemp(dir, ".gossip-*")
+	probe, err := createReplacement(path)
 	if err != nil {
 		if failure, ok := errors.AsType[*fs.PathError](err); ok { // name the directory instead of the probe
-			err = fmt.Errorf("directory %s: %w", dir, failure.Err)
+			err = fmt.Errorf("directory %s: %w", filepath.Dir(path), failure.Err)
 		}
 		return unwritableError(what, err)
 	}
@@ -55,7 +55,7 @@ func Save(path string, previous Backup, write func(io.Writer) error) error {
 		return writeAndClose(file, write)
 	}
 
-	temp, err := os.CreateTemp(filepath.Dir(path), ".gossip-*")
+	temp, err := createReplacement(path)
 	if err != nil {
 		return err
 	}
@@ -64,15 +64,23 @@ func Save(path string, previous Backup, write func(io.Writer) error) error {
 		return err
 	}
 
-	const everybodyReads = 0o644
-	if err := os.Chmod(temp.Name(), everybodyReads); err != nil {
-		return err
-	}
-
 	if err := previous.prepare(path, temp.Name()); err != nil {
 		return err
 	}
 	return os.Rename(temp.Name(), path)
+}
+
+// createReplacement creates the temporary file that will be renamed to path. The umask limits its permissions, and so
+// does an existing file at path. They are set at creation, because some file systems forbid chmod.
+func createReplacement(path string) (*os.File, error) {
+	const ownerReads = 0o400 // Backup has to read the new file
+	mode := fs.FileMode(0o666)
+	if existing, err := os.Stat(path); err == nil {
+		mode &= existing.Mode() | ownerReads
+	}
+
+	name := fmt.Sprintf(".gossip-%016x", rand.Uint64())
+	return os.OpenFile(filepath.Join(filepath.Dir(path), name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 }
 
 // writeAndClose calls write with a buffer for the file, and then always closes the file. It returns the first error.

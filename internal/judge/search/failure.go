@@ -119,7 +119,7 @@ func (f *Failure) save(dir string) {
 func createDir(name string) (string, error) {
 	dir := name
 	for number := 2; ; number++ {
-		err := os.Mkdir(dir, 0o700)
+		err := os.Mkdir(dir, 0o777)
 		if !errors.Is(err, fs.ErrExist) {
 			return dir, err
 		}

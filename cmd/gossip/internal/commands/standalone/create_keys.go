@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -21,6 +22,7 @@ import (
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/signing"
+	"gossip/internal/files/outfile"
 	"gossip/internal/model/flags"
 )
 
@@ -100,12 +102,11 @@ func createKeys(ctx context.Context, dir string, nodes int) (createKeysResult, e
 
 	slices.SortFunc(public, func(a, b signing.PublicKey) int { return int(a.Node) - int(b.Node) })
 
-	// Write a new file and rename it, so that a full disk cannot truncate the keys that are in use.
-	newFile := r.PublicKeys + ".new"
-	if err := os.WriteFile(newFile, public.Encode(), 0o644); err != nil {
-		return r, err
-	}
-	return r, os.Rename(newFile, r.PublicKeys)
+	// Save replaces the file at once, so that a full disk cannot truncate the keys that are in use.
+	return r, outfile.Save(r.PublicKeys, outfile.Backup{}, func(out io.Writer) error {
+		_, err := out.Write(public.Encode())
+		return err
+	})
 }
 
 // ensurePrivateKey reads the private key at path, or creates it if the file does not exist. It never replaces a file,
