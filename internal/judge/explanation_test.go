@@ -254,7 +254,7 @@ func TestExplanationsReachTheMistake(t *testing.T) {
 // dropped.
 func TestWhoseAcknowledgementEndedTheRetries(t *testing.T) {
 	t.Parallel()
-	reason := func(isShared bool, maxTries int) string {
+	reason := func(isShared bool, maxTries int, faults ...string) string {
 		isAcknowledged := make(map[string]bool) // by the name of the peer; only n0 uses it
 		retries := func(n *testNode, m *testMessage) bool {
 			switch m.Body.Type {
@@ -279,14 +279,17 @@ func TestWhoseAcknowledgementEndedTheRetries(t *testing.T) {
 			return false
 		}
 
-		r := (&trial{behaviors: with(retries), nodes: 3, kind: "star", faults: []string{"cut 1 -> 3 to 3s"},
+		r := (&trial{behaviors: with(retries), nodes: 3, kind: "star", faults: append(faults, "cut 1 -> 3 to 3s"),
 			change: func(c *Config) { c.Rate, c.Spec.Seed = 0.25, seedWithOrigin(t, c, 1) }}).result(t)
 		require.Len(t, r.Shown.Missing, 1)
 		return roundTimes(r.Shown.Missing[0].Text)
 	}
 
-	assert.Contains(t, reason(true, 100), "check whether the acknowledgement of this value by n1, at 0.700s, ended "+
+	afterRetry := reason(true, 100, "cut 1 -> 2 to 800ms")
+	assert.Contains(t, afterRetry, "check whether the acknowledgement of this value by n1, at 1.200s, ended "+
 		`the retries to all peers: {"message":1000000,"type":"gossip_ok"}`)
+	assert.Equal(t, "n0 had it, but never sent it again after 0.500s, although the link was back at 3.000s; "+
+		"the only copy was dropped at 0.600s by cut 1 -> 3 from 0s to 3s", reason(false, 1))
 	assert.NotContains(t, reason(false, 2), "acknowledgement")
 	assert.Contains(t, reason(false, 3), "n0 sent no value here more than 3 times")
 }

@@ -21,6 +21,8 @@ type Explainer struct {
 	keepsOvertakenOf map[uint16]bool               // the cached results of keepsOvertaken
 	firstAcks        map[sentValue]*history.Packet // the cached results of firstAck
 	retriesAfterAck  func() bool                   // returns the cached result of findRetryAfterAck
+	hasRetried       func() bool                   // returns the cached result of findRetry
+	batchedOrigins   map[link]map[int]bool         // the cached results of findBatchedOrigins
 
 	// hidesValues reports whether some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
@@ -86,7 +88,9 @@ func New(h *history.History) *Explainer {
 
 		keepsOvertakenOf: make(map[uint16]bool),
 		firstAcks:        make(map[sentValue]*history.Packet),
+		batchedOrigins:   make(map[link]map[int]bool),
 	}
+	e.hasRetried = sync.OnceValue(e.findRetry)
 	e.retriesAfterAck = sync.OnceValue(e.findRetryAfterAck)
 	e.indexByNode()
 	e.indexByLink()

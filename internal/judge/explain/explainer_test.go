@@ -31,9 +31,9 @@ func TestArrivalJustBeforeACrash(t *testing.T) {
 	}
 }
 
-// TestAcksOfAValue: node 1 sends three values at once. Node 2 keeps two, and answers them in the opposite order. Node 1
-// gets a fourth value just before these answers, and never sends it.
-func TestAcksOfAValue(t *testing.T) {
+// twoLostValues returns a history in which node 1 sends three values at once. The third is dropped. Node 2 answers the
+// others in the opposite order. Node 1 gets a fourth value just before these answers, and never sends it.
+func twoLostValues() *history.History {
 	const ms = time.Millisecond
 	h := &history.History{Nodes: 2, FirstValue: history.MinFollowedValue,
 		Types: map[uint16]*history.PacketType{0: {Name: "gossip", NamesValues: true}, 1: {Name: "gossip_ok"}}}
@@ -52,6 +52,19 @@ func TestAcksOfAValue(t *testing.T) {
 		h.Packets = append(h.Packets, history.Packet{From: 2, To: 1, Type: 1, SentAt: 101 * ms,
 			EndedAt: time.Duration(301+i) * ms, Body: fmt.Sprintf(`{"in_reply_to":%d}`, id)})
 	}
+	return h
+}
+
+// addPacket lets node 1 send values to node 2, long after the losses of twoLostValues.
+func addPacket(h *history.History, indexes ...int32) {
+	h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: 5 * time.Second, EndedAt: 6 * time.Second,
+		NamedValues: history.NewSet(indexes...)})
+}
+
+func TestAcksOfAValue(t *testing.T) {
+	h := twoLostValues()
+	addPacket(h, 0, 1) // the packet shows that the program has retries and batches
+
 	for index, answered := range []int{0, 1, 1, 1} {
 		spread, want := New(h).Spread(index), fmt.Sprintf(`{"in_reply_to":%d}`, answered)
 		require.Len(t, spread.Acks, 1, "value %d", index)
@@ -61,6 +74,28 @@ func TestAcksOfAValue(t *testing.T) {
 			assert.Contains(t, reason.Text, want, "it is listed because the reason quotes it")
 		}
 	}
+}
+
+func TestAcksAreBlamedOnlyForWhatTheProgramDoes(t *testing.T) {
+	const dropped, neverSent = 2, 3
+	reason := func(h *history.History, index int) string { return New(h).Spread(index).Missing[0].Text }
+	const withoutGuess = "never sent: n0 had it, but left it out of all messages to this node"
+
+	h := twoLostValues()
+	assert.NotContains(t, reason(h, dropped), "retries", "each value is sent once")
+	assert.Equal(t, withoutGuess, reason(h, neverSent), "each value is sent on its own")
+
+	h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: 4 * time.Second, Argument: 4})
+	addPacket(h, 0, 1, 4)
+	assert.NotContains(t, reason(h, dropped), "retries", "old values are repeated only along with a new one")
+	assert.Contains(t, reason(h, neverSent), "removed it from what was to be sent")
+
+	// A third node is the origin of the value, and node 1 forwards no value of that node.
+	h.Nodes = 3
+	h.Adds[neverSent].Node = 3
+	h.Packets = append(h.Packets, history.Packet{From: 3, To: 1, SentAt: 300 * time.Millisecond,
+		EndedAt: 301 * time.Millisecond, NamedValues: history.NewSet(neverSent)})
+	assert.Equal(t, withoutGuess, reason(h, neverSent))
 }
 
 // BenchmarkDeafNode examines a node that is sent every value and keeps every second one, so that its reads have

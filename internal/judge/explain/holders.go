@@ -131,8 +131,12 @@ func (e *Explainer) describeDroppedCopies(f *facts) string {
 
 // guessWhySenderGaveUp suggests why the sender of the last dropped copy did not try again: it took the acknowledgement
 // of another peer or of another message for the right one, or it has a limit on its tries. If none of these seems
-// likely, the result is "". If the text quotes an acknowledgement, it sets f.ack.
+// likely, or if the program has never retried, the result is "". If the text quotes an acknowledgement, it sets f.ack.
 func (e *Explainer) guessWhySenderGaveUp(f *facts) string {
+	if !e.hasRetried() {
+		return ""
+	}
+
 	last := f.dropped
 	sender := int(last.From)
 	retryDueAt := last.SentAt + max(f.retryInterval, usualRetry)
@@ -173,7 +177,7 @@ func (e *Explainer) describeSilence(f *facts) string {
 	const maxExamined = 3
 	for _, holder := range holders[:min(len(holders), maxExamined)] {
 		at, isKnown := e.gotAt(holder, f.index)
-		if !isKnown {
+		if !isKnown || !e.queuesSimilar(holder, f.node, f.index) {
 			continue
 		}
 
