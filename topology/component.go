@@ -61,6 +61,7 @@ func (g *Graph) component(kept []int) *Graph {
 	c.file = FileInfo{
 		IDs:     elementsAt(g.file.IDs, kept),
 		Names:   elementsAt(g.file.Names, kept),
+		TextIDs: elementsAt(g.file.TextIDs, kept),
 		KeptIDs: g.file.KeptIDs,
 	}
 

@@ -139,6 +139,10 @@ type FileInfo struct {
 	// Otherwise its name is its identifier. Several nodes may have the same name.
 	Names []string
 
+	// TextIDs holds the identifier that each node has in the file, by node index, if these are not all integers and
+	// some node also has a label. Otherwise it is nil, because IDs or Names have the identifiers.
+	TextIDs []string
+
 	// KeptIDs says that the nodes have Names, but were not renumbered: each node has the same ID as in the file.
 	// It is false if Names is nil.
 	KeptIDs bool
@@ -164,6 +168,9 @@ func (g *Graph) FileIDs() []int { return g.file.IDs }
 
 // NamesAndIDs returns the fields Names and IDs. The caller must not change the slices.
 func (f FileInfo) NamesAndIDs() (names []string, ids []int) { return f.Names, f.IDs }
+
+// AllTextIDs returns the field TextIDs. The caller must not change the slice.
+func (f FileInfo) AllTextIDs() []string { return f.TextIDs }
 
 // Name returns what the file calls the node with the given ID: its name, or else its ID in the file if the
 // nodes were renumbered. It returns "" if there is neither. Several nodes may have the same name.

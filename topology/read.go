@@ -120,7 +120,7 @@ func readFile(path string, opts FileOptions) (*Graph, error) {
 // fromFile converts the result of the parser to a Graph.
 func fromFile(file *graphfile.Graph) *Graph {
 	g := fromList(file.Nodes, file.Edges)
-	g.file = FileInfo{Names: file.Names, Remark: file.Summary()}
+	g.file = FileInfo{Names: file.Names, TextIDs: file.TextIDs, Remark: file.Summary()}
 	g.isDoubtful = file.IsDoubtful
 	g.hasGuessedColumns = file.HasGuessedColumns
 

@@ -36,6 +36,8 @@ type NodeInfo struct {
 	PID   int        `json:"pid"`
 	State NodeStatus `json:"state"`
 
+	IDInFile string `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
+
 	Peers    []int `json:"peers"` // the IDs of the peers, ascending
 	Down     []int `json:"down"`  // the peers to which the node has no link now
 	Messages int   `json:"messages"`
@@ -104,7 +106,9 @@ func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 		PID:   node.PID,
 		State: NodeRunning,
 		Peers: []int{},
-		Down:  []int{},
+
+		IDInFile: n.record.File.IDInFile(node.ID),
+		Down:     []int{},
 	}
 
 	c, err := n.dial(ctx, node)

@@ -46,6 +46,9 @@ has all IDs from that of the first to that of the second.
   gossip fault 'cut "New York" -> all'
   gossip simulate file cities.txt --from Paris --fault 'crash Berlin at 5ms'
 
+If a node has both an ID such as SFO and a label in the file, either selects it. If one node's label is another
+node's ID, the word means the node with the label.
+
 A name takes precedence over the words hubs and random: --from hubs means the node called "hubs", if there is one.
 
 If several nodes have the same name, use their IDs. gossip list-nodes shows the IDs and names of a running

@@ -59,6 +59,7 @@ func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int
 	r.File.Note = noteOf(info, ids)
 	r.File.EdgeValues = edgeValuesOf(g, ids)
 	r.File.IDs = byNodeID(info.IDs, ids, nil, nodename.NoID)
+	r.File.TextIDs = byNodeID(info.TextIDs, ids, nil, "")
 
 	positions := positionsOf(g, ids)
 	hasNames := nodename.Table{Names: info.Names}.ByID() != nil

@@ -76,7 +76,7 @@ func checkAnyText(t *testing.T, text string, opts Options) {
 	}
 	requirePlain(g.Summary() + strings.Join(g.Names, ""))
 	require.True(t, len(g.IDs) == g.Nodes || len(g.Names) == g.Nodes)
-	for _, length := range []int{len(g.IDs), len(g.Names), len(g.Positions)} {
+	for _, length := range []int{len(g.IDs), len(g.Names), len(g.TextIDs), len(g.Positions)} {
 		require.Contains(t, []int{0, g.Nodes}, length)
 	}
 	for _, length := range []int{len(g.Weights), len(g.Values)} {

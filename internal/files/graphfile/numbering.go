@@ -49,11 +49,17 @@ func (t *nodeTable) assignIndexes(g *Graph) (indexes []int32) {
 
 	g.Nodes = len(distinct)
 	g.setIDs(distinct)
+	if len(t.labels) > 0 {
+		g.TextIDs = slices.Clone(g.Names) // the labels replace the IDs in g.Names
+	}
 	for handle, label := range t.labels {
 		if label.text != "" {
 			g.Names = extended(g.Names, g.Nodes, "")
 			g.Names[indexes[handle]] = label.text
 		}
+	}
+	if slices.Equal(g.TextIDs, g.Names) { // all labels were canceled
+		g.TextIDs = nil
 	}
 	g.dropCountingLabels()
 	return indexes

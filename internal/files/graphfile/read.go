@@ -93,6 +93,7 @@ type Graph struct {
 	// These slices are indexed by node.
 	IDs       []int        // nil unless all nodes have IDs that fit an int
 	Names     []string     // "" for a node without a name; nil if no node has a name
+	TextIDs   []string     // nil unless the nodes have IDs that are not all ints, and labels replace some in Names
 	Positions [][2]float64 // latitude and longitude, NaN if missing; nil if no node has a position
 
 	// Edges holds pairs of node indexes a < b, in ascending order.

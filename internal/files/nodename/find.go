@@ -48,8 +48,8 @@ func (t Table) Find(word string) (int, error) {
 		WithHint(fmt.Sprintf("use the ID of one of them, such as %d", ids[0]))
 }
 
-// lookup returns the nodes with the given name, in ascending order. If there are none and the name is a number, it
-// returns the nodes that have this number as their ID in the file.
+// lookup returns the nodes with the given name, in ascending order. If there are none, it returns the nodes that have
+// this name as their ID in the file.
 func (t Table) lookup(name string) []int {
 	if name == "" {
 		return nil
@@ -58,10 +58,13 @@ func (t Table) lookup(name string) []int {
 	// A composed accent and a combining accent look the same, so the user cannot know which of them to type.
 	name = norm.NFC.String(name)
 	ids := t.matching(func(id int) bool { return norm.NFC.String(t.nameInFile(id)) == name })
-	if len(ids) > 0 || !isDigits(name) {
+	if len(ids) > 0 {
 		return ids
 	}
-	ids = t.matching(func(id int) bool { return t.idInFile(id) == name })
+	if !isDigits(name) {
+		return t.withTextID(name)
+	}
+	ids = t.matching(func(id int) bool { return t.numberInFile(id) == name })
 	if len(ids) > 0 {
 		return ids
 	}
@@ -69,14 +72,19 @@ func (t Table) lookup(name string) []int {
 	// t.IDs is nil if the nodes were not renumbered, so that their IDs in the file are their node IDs. In that case the
 	// number means the node with that ID, unless the node has a name.
 	id, err := text.ParseNode(name)
-	if err != nil {
-		return nil
-	}
 	isInRange := t.Len() == 0 || id <= t.Len() // an empty table does not know the number of nodes
-	if t.IDs == nil && t.nameInFile(id) == "" && isInRange {
+	if err == nil && t.IDs == nil && t.nameInFile(id) == "" && isInRange {
 		return []int{id}
 	}
-	return nil
+	return t.withTextID(name)
+}
+
+// withTextID returns the nodes that have the given text as their element of TextIDs.
+func (t Table) withTextID(name string) []int {
+	if t.TextIDs == nil {
+		return nil
+	}
+	return t.matching(func(id int) bool { return t.textID(id) == name })
 }
 
 // matching returns the nodes that match. Nodes that have been removed from the network (see Among) are returned only

@@ -44,6 +44,23 @@ func TestFileIDsThatWereKept(t *testing.T) {
 	assert.Equal(t, map[int]string{3: "7"}, Table{IDs: []int{1, 2, 7}}.ByID())
 }
 
+func TestTextIDs(t *testing.T) {
+	names := Table{
+		Names:   []string{"Seven", "Boston", "DEN", "LAX", "Denver"},
+		TextIDs: []string{"7", "BOS", "DAL", "LAX", "DEN"},
+	}
+	for word, want := range map[string]int{"BOS": 2, "name:BOS": 2, "Boston": 2, "LAX": 4, "name:7": 1, "DEN": 3} {
+		id, err := names.Find(word)
+		require.NoError(t, err, word)
+		assert.Equal(t, want, id, word)
+	}
+
+	assert.Equal(t, "Boston", names.Spell(2))
+	assert.Equal(t, map[int]string{1: "7", 2: "BOS", 3: "DAL", 5: "DEN"}, names.IDsInFile())
+	assert.Equal(t, "0", cities().IDInFile(1))
+	assert.Empty(t, cities().IDInFile(8), "the ID is the name")
+}
+
 func TestErrors(t *testing.T) {
 	for _, tt := range []struct{ list, err, hint string }{
 		{"Berln", `no node has the name "Berln"`, `did you mean "Berlin"?`},

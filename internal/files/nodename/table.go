@@ -1,6 +1,7 @@
 package nodename
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +19,7 @@ const NoID = -1
 // maxLabel is the maximum number of characters of a name that a label shows.
 const maxLabel = 40
 
-// Table holds the names and IDs that the nodes have in a graph file. Both slices are indexed by node ID - 1, and may
+// Table holds the names and IDs that the nodes have in a graph file. The slices are indexed by node ID - 1, and may
 // have fewer elements than the network has nodes. The zero value has no names.
 type Table struct {
 	// Names holds the names of the nodes; "" for a node without a name.
@@ -27,6 +28,10 @@ type Table struct {
 	// IDs holds the IDs in the file, if the nodes were renumbered; NoID for a node that is not from the file.
 	IDs []int `json:"file_ids,omitempty"`
 
+	// TextIDs holds the IDs in the file, if they are texts and the nodes also have labels; "" for a node that is not
+	// from the file.
+	TextIDs []string `json:"file_text_ids,omitempty"`
+
 	present []int // the nodes that the network has, in ascending order; nil unless Among has set them
 }
 
@@ -34,12 +39,13 @@ type Table struct {
 // link topology.
 type File interface {
 	NamesAndIDs() (names []string, ids []int)
+	AllTextIDs() []string
 }
 
 // FromFile returns the table of a graph whose nodes have the IDs 1 to n.
 func FromFile(file File) Table {
 	names, ids := file.NamesAndIDs()
-	return Table{Names: names, IDs: ids}
+	return Table{Names: names, IDs: ids, TextIDs: file.AllTextIDs()}
 }
 
 // Among returns the table for a network that has only the given nodes, which must be in ascending order. If several
@@ -50,7 +56,7 @@ func (t Table) Among(ids []int) Table {
 }
 
 // Len returns the highest node ID that the table covers; 0 if it has no names.
-func (t Table) Len() int { return max(len(t.Names), len(t.IDs)) }
+func (t Table) Len() int { return max(len(t.Names), len(t.IDs), len(t.TextIDs)) }
 
 // has reports whether a node is present in the network.
 func (t Table) has(id int) bool {
@@ -81,11 +87,29 @@ func (t Table) nameInFile(id int) string {
 			return name
 		}
 	}
-	return t.idInFile(id)
+	return t.numberInFile(id)
 }
 
-// idInFile returns the ID that a renumbered node has in the file, or "" if it has none.
-func (t Table) idInFile(id int) string {
+// IDInFile returns the ID that a node has in the file, or "" if that ID is its name, or if the nodes were not
+// renumbered.
+func (t Table) IDInFile(id int) string {
+	inFile := cmp.Or(t.textID(id), t.numberInFile(id))
+	if inFile == t.nameInFile(id) {
+		return ""
+	}
+	return inFile
+}
+
+// textID returns the element of TextIDs for a node, or "" if there is none.
+func (t Table) textID(id int) string {
+	if id < 1 || id > len(t.TextIDs) {
+		return ""
+	}
+	return t.TextIDs[id-1]
+}
+
+// numberInFile returns the integer ID that a renumbered node has in the file, or "" if it has none.
+func (t Table) numberInFile(id int) string {
 	if id < 1 || id > len(t.IDs) || t.IDs[id-1] == NoID {
 		return ""
 	}
@@ -93,16 +117,21 @@ func (t Table) idInFile(id int) string {
 }
 
 // ByID maps node IDs to the results of Name, omitting empty names. It returns nil if no node has a name.
-func (t Table) ByID() (names map[int]string) {
+func (t Table) ByID() map[int]string { return t.collect(t.Name) }
+
+// IDsInFile is like ByID, for the results of IDInFile.
+func (t Table) IDsInFile() map[int]string { return t.collect(t.IDInFile) }
+
+func (t Table) collect(textOf func(id int) string) (texts map[int]string) {
 	for id := 1; id <= t.Len(); id++ {
-		if name := t.Name(id); name != "" {
-			if names == nil {
-				names = make(map[int]string)
+		if word := textOf(id); word != "" {
+			if texts == nil {
+				texts = make(map[int]string)
 			}
-			names[id] = name
+			texts[id] = word
 		}
 	}
-	return names
+	return texts
 }
 
 // Label returns the name of a node for people to read. The label is printable, is shortened if the name is long, and

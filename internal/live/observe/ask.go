@@ -125,6 +125,8 @@ type PeerTree struct {
 	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
 	Peers []*Peer `json:"peers"`
 
+	IDInFile string `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
+
 	// showsDirections adds the direction of each link to the text output. It is only true in the topology "dial". The
 	// other topologies keep the output of the Python program that preceded gossip, because scripts rely on that output.
 	showsDirections bool
@@ -135,6 +137,8 @@ type Peer struct {
 	ID   int    `json:"id"`
 	Name string `json:"node_name,omitempty"`
 	Addr string `json:"addr"`
+
+	IDInFile string `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
 
 	// Direction is the direction of the link, as seen by this peer's parent in the tree; "" if unknown.
 	Direction wire.Direction `json:"direction,omitempty"`
@@ -171,6 +175,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 
 	names := network.Record().Names()
 	tree.Name = names.Name(node)
+	tree.IDInFile = names.IDInFile(node)
 	setNames(tree.Peers, names)
 	return tree, nil
 }
@@ -182,6 +187,7 @@ func newPeer(p wire.PeerStatus, parent int) *Peer {
 func setNames(peers []*Peer, names nodename.Table) {
 	for _, peer := range peers {
 		peer.Name = names.Name(peer.ID)
+		peer.IDInFile = names.IDInFile(peer.ID)
 		setNames(peer.Peers, names)
 	}
 }

@@ -42,7 +42,8 @@ type Traced struct {
 	// Opinions are the nodes' opinions at the time of the trace. They are only set with a membership.
 	Opinions Opinions `json:"opinions,omitempty"`
 
-	NodeNames map[int]string `json:"node_names,omitempty"` // the names by node ID; see nodename.Table.Name
+	NodeNames map[int]string `json:"node_names,omitempty"`  // the names by node ID; see nodename.Table.Name
+	IDsInFile map[int]string `json:"ids_in_file,omitempty"` // see nodename.Table.IDInFile
 
 	// HasParts says that the protocol sends parts. A rebuilt message has the path of its last part, and the nodes on
 	// that path may have got the message later, by another path, or never.
@@ -67,6 +68,7 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 	rec := network.Record()
 	t.names = rec.Names()
 	t.NodeNames = t.names.ByID()
+	t.IDsInFile = t.names.IDsInFile()
 	t.isScheduled = schedulerChoosesPaths(rec)
 	if err != nil {
 		return t, err

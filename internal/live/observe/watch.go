@@ -23,7 +23,8 @@ type Event struct {
 	wire.Event
 	State string `json:"state,omitempty"` // the node's new state; only set in a nodeEvent
 
-	Name string `json:"node_name,omitempty"` // the name of the node; see nodename.Table.Name
+	Name     string `json:"node_name,omitempty"`  // the name of the node; see nodename.Table.Name
+	IDInFile string `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
 
 	// SinceAccepted is how long a delivery came after its message was accepted.
 	SinceAccepted time.Duration `json:"-"`

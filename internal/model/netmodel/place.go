@@ -49,7 +49,7 @@ func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement,
 			"NAME=SIZE,... chooses some of the rows", "it has %s, but the network has %s and %s",
 			m.sizeText(), text.Amount(zones, "zone"), text.Amount(spec.N, "node"))
 	case m.hasNames() && file.Names != nil:
-		return in.placeByLabel(spec.N, file, file.Name, "name")
+		return in.placeNamed(spec.N, file)
 	case canBeRegions: // each row becomes a zone, and all zones have the same size
 		equalWeights := slices.Repeat([]float64{1}, m.Size)
 		spec.ZoneSizes = divide(spec.N, equalWeights)
@@ -134,6 +134,21 @@ func (in *Inputs) placeInZones(spec *topology.Spec, rowOfZone []int32) (Placemen
 	}
 	p.how = "the nodes are in " + text.Amount(len(sizes), "region") + ": " + listSome(len(sizes), describeZone)
 	return p, nil
+}
+
+// placeNamed matches the rows to the names of the nodes, or else to their textual IDs.
+func (in *Inputs) placeNamed(n int, file topology.FileInfo) (Placement, error) {
+	byName, nameErr := in.placeByLabel(n, file, file.Name, "name")
+	if nameErr == nil || file.TextIDs == nil {
+		return byName, nameErr
+	}
+
+	idOf := func(id int) string { return file.TextIDs[id-1] }
+	byID, idErr := in.placeByLabel(n, file, idOf, "ID")
+	if idErr != nil {
+		return byName, nameErr
+	}
+	return byID, nil
 }
 
 // placeByLabel gives each node the row that has the node's label. labelOf returns the name or the ID of a node, and

@@ -16,6 +16,8 @@ type RowResult struct {
 	Node    int      `json:"node,omitempty"`
 	Name    string   `json:"name,omitempty"` // the name of the node in the graph file
 
+	IDInFile string `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
+
 	Metrics map[string]any `json:"metrics"` // a number for a node, and otherwise a Stat
 }
 
@@ -34,7 +36,7 @@ func (r *Report) RowResults(point int) iter.Seq[RowResult] {
 			case measure.PerMessage:
 				result.Message = x.id
 			default:
-				result = RowResult{Run: x.run.Number + 1, Node: x.id, Name: names.Name(x.id)}
+				result = RowResult{Run: x.run.Number + 1, Node: x.id, Name: names.Name(x.id), IDInFile: names.IDInFile(x.id)}
 			}
 
 			result.Metrics = x.valuesByName(metrics)

@@ -186,7 +186,7 @@ func (r *Report) rowFacts() []fact {
 	}
 
 	facts := []fact{run, planned, seed, id}
-	if names := nodename.FromFile(r.design.File); names.Len() > 0 {
+	if names := nodename.FromFile(r.design.File); names.Names != nil || names.IDs != nil {
 		facts = append(facts, fact{"name", func(_ Summary, x row) string { return names.Name(x.id) }})
 	}
 	return facts

@@ -17,7 +17,7 @@ const originFlag = "from"
 
 // names returns the names of the nodes. They are known after setTopology.
 func (s *Scenario) names() nodename.Table {
-	return nodename.Table{Names: s.graph.Names, IDs: s.graph.IDs}
+	return nodename.FromFile(s.graph.info())
 }
 
 // resolveOrigins handles a --from that may contain node names. It reads the graph to look the names up, and replaces

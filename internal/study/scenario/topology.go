@@ -158,8 +158,9 @@ type fileGraph struct {
 	Edges int   `json:"edges"`
 	IDs   []int `json:"file_ids,omitempty"`
 
-	Names  []string `json:"file_names,omitempty"`
-	Remark string   `json:"remark,omitempty"`
+	Names   []string `json:"file_names,omitempty"`
+	TextIDs []string `json:"file_text_ids,omitempty"`
+	Remark  string   `json:"remark,omitempty"`
 
 	KeptIDs    bool `json:"kept_ids,omitempty"`
 	HasNumbers bool `json:"edge_numbers,omitempty"`
@@ -167,7 +168,7 @@ type fileGraph struct {
 
 // info says how the graph differs from its file.
 func (g fileGraph) info() topology.FileInfo {
-	return topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark, KeptIDs: g.KeptIDs}
+	return topology.FileInfo{IDs: g.IDs, Names: g.Names, TextIDs: g.TextIDs, Remark: g.Remark, KeptIDs: g.KeptIDs}
 }
 
 // GraphOptions returns the settings that decide how the file of a topology is read.
@@ -268,6 +269,7 @@ func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
 			Edges:      graph.EdgeCount(),
 			IDs:        file.IDs,
 			Names:      file.Names,
+			TextIDs:    file.TextIDs,
 			Remark:     file.Remark,
 			KeptIDs:    file.KeptIDs,
 			HasNumbers: netmodel.HasEdgeNumbers(graph),
@@ -279,6 +281,6 @@ func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
 			WithHint("omit -n")
 	}
 	setup.Topology.N = s.graph.Nodes
-	setup.placement, err = s.network.Place(&setup.Topology, topology.FileInfo{IDs: s.graph.IDs, Names: s.graph.Names})
+	setup.placement, err = s.network.Place(&setup.Topology, s.graph.info())
 	return err
 }

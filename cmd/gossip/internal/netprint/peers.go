@@ -24,19 +24,21 @@ type StartedNode struct {
 	Host  string `json:"host,omitempty"`
 	Name  string `json:"node_name,omitempty"`
 
-	Topics []string `json:"topics,omitempty"`
+	IDInFile string   `json:"id_in_file,omitempty"` // see nodename.Table.IDInFile
+	Topics   []string `json:"topics,omitempty"`
 }
 
 // NewStartedNode returns the result for a node of a record.
 func NewStartedNode(rec *record.Network, node record.Node, peers []int) StartedNode {
 	return StartedNode{
-		ID:     node.ID,
-		Addr:   node.Addr,
-		PID:    node.PID,
-		Peers:  peers,
-		Host:   rec.HostName(node.ID),
-		Name:   rec.File.Name(node.ID),
-		Topics: node.TopicList(),
+		ID:       node.ID,
+		Addr:     node.Addr,
+		PID:      node.PID,
+		Peers:    peers,
+		Host:     rec.HostName(node.ID),
+		Name:     rec.File.Name(node.ID),
+		IDInFile: rec.File.IDInFile(node.ID),
+		Topics:   node.TopicList(),
 	}
 }
 

@@ -143,6 +143,7 @@ func printEvents(c *running.Command, rec record.Network, events []observe.Event)
 	page := c.Page(rec)
 	for _, event := range events {
 		event.Name = rec.File.Name(event.Node)
+		event.IDInFile = rec.File.IDInFile(event.Node)
 		if c.WantsJSON() {
 			err = c.PrintJSON(event)
 		} else {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"strconv"
+	"slices"
 	"strings"
 	"time"
 
@@ -229,10 +230,17 @@ func (o *judgeOptions) complete(ctx context.Context, c *running.Command, args []
 // has another node named n0. The form name:n0 always refers to the file.
 func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
 	clock := fault.Clock{End: o.Duration}
-	f, err := fault.ParseWithNames(words, clock, o.Names.Table(o.Graph.Len()))
+	programNames := o.Names.Table(o.Graph.Len())
+	f, err := fault.ParseWithNames(words, clock, programNames)
 
 	fileNames := nodename.FromFile(o.Graph.FileInfo())
-	needsFileNames := err != nil || strings.Contains(words, nodename.Prefix)
+	hasPrefix := strings.Contains(words, nodename.Prefix)
+	isProgramName := func(id string) bool { return slices.Contains(programNames.Names, id) }
+	if !hasPrefix && slices.ContainsFunc(fileNames.TextIDs, isProgramName) {
+		fileNames.TextIDs = nil // in "cut n1 -> Berlin", n1 must not become the node with that ID in the file
+	}
+
+	needsFileNames := err != nil || hasPrefix
 	if needsFileNames && fileNames.Len() > 0 {
 		f, err = fault.ParseWithNames(words, clock, fileNames)
 	}

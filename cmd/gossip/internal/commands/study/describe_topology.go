@@ -28,9 +28,10 @@ type describeTopologyResult struct {
 	topology.Description
 	Largest *componentSummary `json:"largest,omitempty"` // the largest component; nil if the graph is connected
 
-	FileIDs   []int    `json:"file_ids,omitempty"` // see topology.FileInfo
-	FileNames []string `json:"file_names,omitempty"`
-	FileNote  string   `json:"file_note,omitempty"` // the note that text output prints
+	FileIDs     []int    `json:"file_ids,omitempty"` // see topology.FileInfo
+	FileNames   []string `json:"file_names,omitempty"`
+	FileTextIDs []string `json:"file_text_ids,omitempty"`
+	FileNote    string   `json:"file_note,omitempty"` // the note that text output prints
 }
 
 type componentSummary struct {
@@ -115,6 +116,7 @@ func measureGraph(spec topology.Spec, exact bool) (*describeTopologyResult, erro
 		Description: topology.Describe(graph, exact),
 		FileIDs:     file.IDs,
 		FileNames:   file.Names,
+		FileTextIDs: file.TextIDs,
 		FileNote:    file.Note(),
 	}
 	if r.Components > 1 {
