@@ -31,7 +31,7 @@ func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
 	last := lines[len(lines)-1].Cells
 	if len(header) > 3 && looksLikeWideList(lines) {
-		return false, unknownColumnsError(lines[0])
+		return false, unknownColumnsError(lines[0], Columns{})
 	}
 
 	if len(header) != 3 || len(last) != 3 {

@@ -59,8 +59,8 @@ func findListColumns(lines []table.Row, given Columns) (c listColumns, found boo
 	c = listColumns{from: places[0], to: places[1], time: times[0]}
 	overlaps := c.from == c.to || slices.Contains(places, c.time)
 	if overlaps && given.areGiven() {
-		return c, false, table.Hinted(columnsHint, "the two places and the time must be in three different columns, "+
-			"not in columns %d, %d and %d", c.from+1, c.to+1, c.time+1)
+		return c, false, table.Hinted("choose other columns", "the two places and the time must be in three different "+
+			"columns, not in columns %d, %d and %d", c.from+1, c.to+1, c.time+1)
 	}
 	return c, !overlaps, nil
 }
@@ -201,8 +201,15 @@ const columnsHint = "begin the list with a header that has from, to and only one
 	"from,to,count,rtt, and give each sample its own line\n" +
 	"unless the topology is a file, --node-columns and --edge-column can choose the columns instead"
 
-func unknownColumnsError(first table.Row) error {
-	return table.Hinted(columnsHint, "a list needs exactly one column of times and two of places, but line %d does "+
+func unknownColumnsError(first table.Row, given Columns) error {
+	hint := columnsHint
+	switch {
+	case given.Places != "":
+		hint = "choose the column of the times with --edge-column"
+	case given.Time != "":
+		hint = "choose the columns of the places with --node-columns"
+	}
+	return table.Hinted(hint, "a list needs exactly one column of times and two of places, but line %d does "+
 		"not say which of its %d columns these are", first.Line, len(first.Cells))
 }
 
@@ -212,8 +219,10 @@ func (c listColumns) checkTimeTitle(first table.Row, given Columns) error {
 	if given.Time != "" || table.ParseTitle(title).Meaning != table.Statistic {
 		return nil
 	}
-	return table.Hinted("use a list with latencies; if the column has them, give it the title rtt or latency",
-		"the title %s says that the column has no latencies", quoted(title))
+
+	hint := "use a list with latencies; if the column has them, give it the title rtt or latency\n" +
+		fmt.Sprintf("unless the topology is a file, --edge-column %d accepts the column too", c.time+1)
+	return table.Hinted(hint, "the title %s says that the column has no latencies", quoted(title))
 }
 
 // keep reduces the lines to the columns from, to and time, in this order.

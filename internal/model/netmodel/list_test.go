@@ -80,6 +80,27 @@ func TestSamplesInColumnsGetAStepWithoutFlags(t *testing.T) {
 	assert.NotContains(t, step, "--")
 }
 
+func TestTheHintOfAListNamesTheMissingFlag(t *testing.T) {
+	const wide = "1,2,30,7\n2,3,40,8\n"
+	both := Columns{Places: "1,2", Time: "3"}
+	for _, test := range []struct {
+		text           string
+		given          Columns
+		flag, unwanted string
+	}{
+		{wide, Columns{Places: "1,2"}, "--edge-column", "--node-columns"},
+		{wide, Columns{Time: "3"}, "--node-columns", "--edge-column"},
+		{"from,to,count\na,b,3\n", Columns{}, "--edge-column 3", "--node-columns"},
+	} {
+		_, err := ReadMatrix(strings.NewReader(test.text), 0, test.given)
+		assert.Contains(t, problem.HintOf(err), test.flag)
+		assert.NotContains(t, problem.HintOf(err), test.unwanted)
+
+		_, err = ReadMatrix(strings.NewReader(test.text), 0, both)
+		assert.NoError(t, err)
+	}
+}
+
 func TestAmbiguousListsAreRefused(t *testing.T) {
 	for name, content := range map[string]string{
 		"a count is no time":     "src,dst,rtt_count,p50\na,b,3,9\n",

@@ -95,7 +95,7 @@ func readTable(t *table.Table, format timeFormat, given Columns) (*Matrix, error
 	case found:
 		return readList(lines, columns, given, format)
 	case given.areGiven():
-		return nil, unknownColumnsError(lines[0])
+		return nil, unknownColumnsError(lines[0], given)
 	}
 
 	hasListForm, err := isList(lines)
