@@ -28,10 +28,10 @@ func (t *textTable) readNeighbors(firstNeighbor int) error {
 
 	return t.eachRecord(headerRecords, func(r record) error {
 		if r.dictionary != "" {
-			return table.Hinted("add --graph-format edgelist", "%s has no dictionaries", t.format.title())
+			return table.Hinted("use --graph-format edgelist", "%s has no dictionaries", t.format.title())
 		}
 		if t.format == SIF && len(r.fields) == firstNeighbor { // a kind of edge, but no neighbor
-			return table.Hinted("if each line has just two nodes, add --graph-format edgelist",
+			return table.Hinted("if each line has just two nodes, use --graph-format edgelist",
 				"a line of SIF needs a node, a kind of edge and further nodes, but this one has two fields")
 		}
 

@@ -49,6 +49,7 @@ func (t *textTable) findContacts() (isAmbiguous bool) {
 	// Proceed as if the user had given --node-columns, which counts the columns from 1.
 	source, target := timeColumns+1, timeColumns+2
 	t.opts.NodeColumns = fmt.Sprintf("%d,%d", source, target)
+	t.beginsWithTimes = true
 	t.remark("the lines begin with a time, so the nodes are in columns %d and %d (to choose others, add "+
 		"--node-columns)", source, target)
 	return false

@@ -3,6 +3,7 @@ package graphfile
 import (
 	"slices"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 	"gossip/internal/files/textfile"
 )
@@ -27,11 +28,12 @@ type edgeList struct {
 
 const (
 	blanksHint = "if names contain blanks, put them in double quotes, or separate them with commas or tabs"
+	ifLoneHint = "if it is a node without edges, add --graph-format edgelist"
 	headerHint = "add --graph-header yes if it has titles, or --graph-header no if it is an edge"
 )
 
 func (t *textTable) readEdgeList() error {
-	l := &edgeList{textTable: t, spellings: spellings{unchecked: t.opts.Format == EdgeList}}
+	l := &edgeList{textTable: t}
 	rows := l.sample
 	if l.header != nil || l.opts.Header == HeaderYes {
 		rows = rows[1:]
@@ -40,10 +42,15 @@ func (t *textTable) readEdgeList() error {
 		return err
 	}
 	t.ends = l.plan.ends
+	l.spellings = spellings{
+		unchecked:        t.opts.Format == EdgeList,
+		hasHeader:        l.plan.titles != nil || t.hasNodeTitles(),
+		hasChosenColumns: t.opts.NodeColumns != "",
+	}
 
 	// The first records may be a header or counts. Hold them back until the rest of the file shows what they are.
 	held := l.sample[:l.countHeldRecords()]
-	if err := l.eachRecord(len(held), l.add); err != nil {
+	if err := l.eachRecord(len(held), l.addData); err != nil {
 		return err
 	}
 	if err := l.resolveHeld(held); err != nil {
@@ -106,13 +113,23 @@ func (l *edgeList) add(r record) error {
 		return err
 	}
 	if err := l.addEdgeFrom(from, r); err != nil {
-		if l.plan.titles == nil && isWord(r.fields[0]) { // a name with spaces may have shifted the columns
-			return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column",
-				"%v", err)
-		}
-		return err
+		return l.withShiftHint(r, err)
 	}
 	return l.setDictionary(r.dictionary)
+}
+
+// withShiftHint extends the hint of an error in a record whose nodes may be in other columns than the plan says.
+func (l *edgeList) withShiftHint(r record, err error) error {
+	areColumnsKnown := l.plan.titles != nil || l.opts.NodeColumns != ""
+	if areColumnsKnown || !isWord(r.fields[0]) {
+		return err
+	}
+
+	hint := blanksHint + "; if the nodes are in other columns, choose them with --node-columns"
+	if own := problem.HintOf(err); own != "" {
+		hint += "\notherwise " + own
+	}
+	return table.Hinted(hint, "%v", err)
 }
 
 // addEdgeFrom adds the target of a record, the edge to that target, and the numbers of the edge.
@@ -148,7 +165,8 @@ func (l *edgeList) checkWidth(r record) error {
 		return table.Hinted("give every column a title, and put fields that contain the separator in double quotes",
 			"the header has %d fields, but this line has %d", l.maxFields, len(r.fields))
 	}
-	return table.Hinted("write one edge per line, with the same columns in every line; "+blanksHint,
+	return table.Hinted("write one edge per line, with the same columns in every line; "+blanksHint+
+		"\nto ignore further columns, add --graph-format edgelist; if they have neighbors, add --graph-format adjlist",
 		"%d fields are too many for an edge and its number", len(r.fields))
 }
 
@@ -159,9 +177,12 @@ func (l *edgeList) addLoneNode(r record) error {
 	isName := !isID(r.fields[0])
 	isSuspect := r.dictionary != "" || (isName && isChecked)
 	if isSuspect && l.plan.titles == nil {
-		return table.Hinted("write two nodes per line, with the same separator in every line, and begin other text "+
-			"with #; gossip help topologies lists the other formats", "%s is not a node ID or an edge",
-			table.Quote(r.fields[0]))
+		hint := "write two nodes per line, with the same separator in every line, and begin other text with #; " +
+			"gossip help topologies lists the other formats"
+		if r.dictionary == "" {
+			hint += "\n" + ifLoneHint
+		}
+		return table.Hinted(hint, "%s is not a node ID or an edge", table.Quote(r.fields[0]))
 	}
 
 	// In CSV with a header, exports write a node without edges as an ID with empty cells after it, such as "7,,". So a
@@ -169,13 +190,14 @@ func (l *edgeList) addLoneNode(r record) error {
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
 	isStrayCell := len(r.fields) == 1 && (r.unpadded || isName)
 	if hasCSVHeader && isChecked && isStrayCell {
-		return table.Hinted("complete or delete the line, or begin it with #",
+		return table.Hinted("complete or delete the line, or begin it with #; "+ifLoneHint,
 			"%s is the only cell of the line, but an edge needs two nodes", table.Quote(r.fields[0]))
 	}
 
 	hasNumber := slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" })
 	if hasNumber {
-		return table.Hinted("correct or delete the line", "the line has a number, but no second node")
+		return table.Hinted("correct or delete the line; if it is a node without edges, "+ignoreNumbersHint,
+			"the line has a number, but no second node")
 	}
 
 	if l.plan.titles != nil || hasCSVHeader {

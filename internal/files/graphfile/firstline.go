@@ -1,6 +1,9 @@
 package graphfile
 
-import "gossip/internal/files/table"
+import (
+	"gossip/internal/base/problem"
+	"gossip/internal/files/table"
+)
 
 // countHeldRecords returns how many records at the top may be a header or the counts of nodes and edges. These records
 // are held back until the rest of the file shows what they are.
@@ -56,7 +59,7 @@ func (l *edgeList) resolveHeld(held []record) error {
 			return nil
 		}
 	}
-	return l.addAll(held, l.add)
+	return l.addAll(held, l.addData)
 }
 
 // resolveHeader reports whether a first line of names is an edge. The line is an edge if one of its names occurs
@@ -86,4 +89,27 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 
 	l.remark("line %d was read as a header", h.line)
 	return false, table.AtLine(h.line, err)
+}
+
+// addData is like add. If the first record is refused, the hint also says how to skip it as a header.
+func (l *edgeList) addData(r record) error {
+	if r.line != l.sample[0].line || l.opts.Header != "" {
+		return l.add(r)
+	}
+
+	hadStray := l.spellings.stray != nil // a held record is added after the others
+	err := l.add(r)
+	if !hadStray {
+		l.spellings.stray = withHeaderHint(l.spellings.stray)
+	}
+	return withHeaderHint(err)
+}
+
+// withHeaderHint extends the hint of an error in the first record. It leaves nil as it is.
+func withHeaderHint(err error) error {
+	hint := problem.HintOf(err)
+	if hint == "" {
+		return err
+	}
+	return table.Hinted(hint+"\nif the line has titles, add --graph-header yes", "%w", err)
 }

@@ -44,7 +44,9 @@ func newHeader(r record, opts Options) *header {
 		return h
 	}
 
-	cannotBeTitle := func(field string) bool { return isAnyNumber(field) || checkName(field) != nil }
+	cannotBeTitle := func(field string) bool {
+		return isAnyNumber(field) || hasControls(field) || hasUnmatchedBracket(field)
+	}
 	if slices.ContainsFunc(r.fields, cannotBeTitle) {
 		return nil
 	}

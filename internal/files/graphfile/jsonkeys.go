@@ -73,8 +73,12 @@ func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, 
 	if i, j, found := findNodeTitles(keys); found && !isChosen {
 		return edge[keys[i]], edge[keys[j]], nil
 	}
-	return nil, nil, table.Hinted("give every edge its two nodes, or name their keys with --node-columns KEY,KEY",
-		"a node ID is missing: the edge has the keys %s", quoteAll(keys))
+
+	hint := "give every edge its two nodes, or name their keys with --node-columns KEY,KEY"
+	if isChosen {
+		hint = "give every edge its two nodes, or change --node-columns to two of these keys"
+	}
+	return nil, nil, table.Hinted(hint, "a node ID is missing: the edge has the keys %s", quoteAll(keys))
 }
 
 // findIDKey finds the key that holds the IDs of the nodes, such as "pub_key". It takes the source of the first edge,

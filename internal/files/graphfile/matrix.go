@@ -110,20 +110,6 @@ func fitsDiagonal(cells []string, row, size int) bool {
 	return !slices.ContainsFunc(cells, isSmaller)
 }
 
-// isBinaryMatrix reports whether the sample has no numbers other than 0 and 1, and is therefore not a matrix of times.
-func (t *textTable) isBinaryMatrix() bool {
-	m := t.matrixShape()
-	for _, r := range t.sample[m.titleRows:] {
-		for _, cell := range r.fields[m.labelColumns:] {
-			x, _ := parseNumber(cell)
-			if x != 0 && x != 1 && !math.IsNaN(x) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
 // readMatrix reads an adjacency matrix.
 func (t *textTable) readMatrix() error {
 	m := t.matrixShape()
@@ -166,8 +152,11 @@ func (t *textTable) readMatrix() error {
 	}
 
 	if !byLabel && rows != len(columns) {
-		return table.Hinted("if the first line has titles, add --graph-header yes", "the matrix has %s, but %s",
-			amount(rows, "row"), amount(len(columns), "column"))
+		hint := "give it as many rows as columns, or give the rows and the columns different names"
+		if m.titleRows == 0 && t.opts.Header == "" {
+			hint = "if the first line has titles, add --graph-header yes; otherwise " + hint
+		}
+		return table.Hinted(hint, "the matrix has %s, but %s", amount(rows, "row"), amount(len(columns), "column"))
 	}
 	return nil
 }
@@ -194,7 +183,11 @@ func (t *textTable) matrixColumns(m matrixShape) ([]int32, error) {
 	columns := make([]int32, len(titles))
 	for i, title := range titles {
 		if _, found := t.nodes.find(title); found {
-			return nil, fmt.Errorf("the column %s appears twice", table.Quote(title))
+			hint := "give each column its own title"
+			if t.opts.Header == "" {
+				hint += "; if the first line has no titles, add --graph-header no"
+			}
+			return nil, table.Hinted(hint, "the column %s appears twice", table.Quote(title))
 		}
 		var err error
 		if columns[i], err = t.node(title); err != nil {

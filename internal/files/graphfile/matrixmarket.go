@@ -197,7 +197,7 @@ func (p *matrixMarketParser) addCoordinates() error {
 		return errors.New("a node ID is missing")
 	}
 	if slices.Contains(p.fields[:2], "0") {
-		return table.Hinted("if the file counts from 0, add --graph-format edgelist, and --graph-header yes if its "+
+		return table.Hinted("if the file counts from 0, use --graph-format edgelist, and --graph-header yes if its "+
 			"first line has the size", `"0" is not a node from 1 to %d`, max(p.rows, p.columns))
 	}
 

@@ -17,6 +17,9 @@ import (
 // weightName is the name of the attribute that gives the edges their weights.
 const weightName = "weight"
 
+// ignoreNumbersHint is the way out of every error in the numbers of the edges.
+const ignoreNumbersHint = "ignore the numbers with --edge-column none"
+
 // valueRank orders the attributes that can become Graph.Values, from 0 for the most preferred. It returns -1 for any
 // other attribute. A length qualifies only if its title has a unit of time, as in distance_ms.
 func valueRank(title table.Title) int {
@@ -138,7 +141,7 @@ func (n *edgeNumbers) set(c *column, edge int, text string) error {
 	x, err := parseNumber(text)
 	switch {
 	case err != nil && c.isWeight:
-		return table.Hinted("correct it, choose another column with --edge-column, or add --edge-column none",
+		return table.Hinted("correct it, choose another column with --edge-column, or "+ignoreNumbersHint,
 			"%s is not a number, such as 2.5", table.Quote(text))
 	case err != nil:
 		place := fmt.Sprintf("edge %d", edge+1)
@@ -201,7 +204,7 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		remarks = append(remarks, remark)
 	}
 	if err := n.marks.Check(n.separator); err != nil {
-		return nil, table.Hinted(problem.HintOf(err)+", or add --edge-column none", "%v", err)
+		return nil, table.Hinted(problem.HintOf(err)+", or "+ignoreNumbersHint, "%v", err)
 	}
 	return remarks, nil
 }

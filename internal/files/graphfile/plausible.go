@@ -14,16 +14,18 @@ import (
 const convertHint = `convert it to GraphML, or to a list with one edge per line, such as "1 2"`
 
 // checkPlausible refuses a table whose reading is implausible. Almost any text can be read as a table of names, so a
-// reading without errors proves little. readErr is the error of the reading. Foreign syntax, lists of peers and
-// fractions are reported in its place, because they are often its cause.
+// reading without errors proves little. readErr is the error of the reading. Foreign syntax, tables of 0 and 1,
+// lists of peers and fractions are reported in its place, because they are often its cause.
 //
-// --graph-format turns the checks off. No hint names that flag, because the wrong graph would then be accepted.
+// --graph-format turns the checks off. A hint names a flag only if the reading that it chooses is plausible too,
+// because the flag would otherwise accept a wrong graph.
 func (t *textTable) checkPlausible(readErr error) error {
 	if t.opts.Format != "" {
 		return readErr
 	}
 	return cmp.Or(
 		t.checkForeign(),
+		t.checkBinaryTable(),
 		t.checkPeerLists(),
 		t.checkFractions(),
 		readErr,
@@ -49,7 +51,8 @@ func (t *textTable) checkFractions() error {
 
 	hint := "choose the columns of the nodes with --node-columns, or begin each name with a letter"
 	if t.format != EdgeList {
-		hint = `write edges with numbers one per line, as in "1 2 0.5", or begin each name with a letter`
+		hint = `write edges with numbers one per line, as in "1 2 0.5"; if it is a name, add --graph-format ` +
+			string(t.format)
 	}
 	return table.AtLine(t.fraction.line, errNotAnID(t.fraction.text, hint))
 }
@@ -68,10 +71,9 @@ func (t *textTable) checkCounts() error {
 		return nil
 	}
 
-	// --graph-header no would also accept a truncated file, so the hint makes the user look at the line instead.
-	ifCorrect := fmt.Sprintf("if line %d is an edge, move it below another line", c.declared.line)
+	ifCorrect := fmt.Sprintf("if line %d is an edge, add --graph-header no", c.declared.line)
 	if len(t.sample[0].fields) == 1 {
-		ifCorrect = "if the first two numbers are nodes, move them below an edge"
+		ifCorrect = "if the first two numbers are nodes, add --graph-header no"
 	}
 
 	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; "+ifCorrect,

@@ -57,7 +57,7 @@ func TestImplausibleReadingsAreRefused(t *testing.T) {
 			_, err := Read(strings.NewReader(test.text), test.path, Options{})
 			require.ErrorContains(t, err, test.err)
 			assert.NotEmpty(t, problem.HintOf(err))
-			assert.NotContains(t, problem.HintOf(err), "--graph-")
+			assert.NotContains(t, problem.HintOf(err), "--graph-format edgelist")
 
 			_, err = Read(strings.NewReader(test.text), test.path, Options{Format: test.format})
 			assert.NoError(t, err)
@@ -95,20 +95,6 @@ func TestFirstEdgesThatResembleCounts(t *testing.T) {
 			"skipped the counts of nodes and edges in line 1 (to read them as data, add --graph-header no); " +
 				"merged 2 reverse or parallel edges"},
 	})
-}
-
-func TestAnEdgeThatIsRefusedAsCountsCanBeMoved(t *testing.T) {
-	const hint = "if line 1 is an edge, move it below another line"
-	checkRefusals(t, Options{}, map[string]refusalCase{
-		"IDs":   {"5 9\n1 2\n2 3\n3 4\n4 5\n", "declares 5 nodes", hint},
-		"names": {"10 20\nalice bob\nbob carol\n", "declares 10 nodes", hint},
-		"nodes": {"3\n5\n0 1\n1 2\n", "declares 3 nodes", "are nodes, move them below an edge"},
-	})
-	checkGraphs(t, Options{}, map[string]graphCase{
-		"IDs":   {"1 2\n5 9\n2 3\n3 4\n4 5\n", "1-2 | 2-3 | 3-4 | 4-5 | 5-9", ""},
-		"names": {"alice bob\n10 20\nbob carol\n", "10-20 | alice-bob | bob-carol", ""},
-	})
-	checkGraphs(t, Options{Header: HeaderNo}, map[string]graphCase{"flag": {"3 9\n1 2\n2 3\n", "1-2 | 2-3 | 3-9", ""}})
 }
 
 func TestFractionsAreNamesWhereTheNodesAreCertain(t *testing.T) {

@@ -176,17 +176,23 @@ func parse(src *source, b *builder) error {
 	}
 
 	if err := parser(src, b); err != nil {
-		return withFormatHint(err, b.format)
+		return b.withFormatHint(err)
 	}
 	return nil
 }
 
 // withFormatHint adds a hint that names the format in which the file was read, unless the error already has a hint.
-func withFormatHint(err error, format Format) error {
+func (b *builder) withFormatHint(err error) error {
 	if _, hasHint := errors.AsType[*table.HintedError](err); hasHint {
 		return err
 	}
-	return table.Hinted("the file was read as "+format.title()+"; correct it, or convert it to an edge list", "%w", err)
+
+	ifOtherFormat := "if it has another format, name that with --graph-format"
+	if b.opts.Format != "" {
+		ifOtherFormat = "if it has another format, omit --graph-format"
+	}
+	hint := "the file was read as " + b.format.title() + "; correct it, or convert it to an edge list; " + ifOtherFormat
+	return table.Hinted(hint, "%w", err)
 }
 
 // Validate checks what can be checked without the file.

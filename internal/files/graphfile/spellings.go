@@ -9,10 +9,16 @@ import (
 	"gossip/internal/files/table"
 )
 
+// ifNameHint ends the hint for a node that spellings refuses.
+const ifNameHint = "; if it is the name of a node, add --graph-format edgelist"
+
 // spellings finds the nodes of an edge list that are probably mistakes. The parser cannot refuse them by their
 // syntax, because any text can be a name.
 type spellings struct {
 	unchecked bool // the user has said that the file is an edge list, so every name is accepted
+
+	hasHeader        bool // a header has titles for the nodes, so the file is not a list in brackets
+	hasChosenColumns bool // the columns of the nodes are those of Options.NodeColumns
 
 	// nextToCheck lets add check each name only once. It is one more than the handle of the last name that was checked.
 	// New nodes get ascending handles, so a name with a smaller handle has already been checked.
@@ -53,31 +59,39 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 func (s *spellings) checkWord(text string, r record) error {
 	hasOnlyDigitsAndCommas := strings.Trim(text, "0123456789, ") == ""
 	if hasOnlyDigitsAndCommas {
-		return errNotAnID(text, "write one edge per line, with the same separator in every line, or choose the "+
-			"columns of the nodes with --node-columns")
+		hint := "write one edge per line, with the same separator in every line"
+		if !s.hasChosenColumns {
+			hint += ", or choose the columns of the nodes with --node-columns"
+		}
+		return errNotAnID(text, hint+ifNameHint)
 	}
 
 	if s.stray == nil && r.dictionary == "" { // a name before a dictionary is certainly intended
-		const hint = "correct or delete the line, or begin the name of every node with a letter"
+		const hint = "correct or delete the line" + ifNameHint
 		s.stray = table.AtLine(r.line, table.Hinted(hint,
 			"%s is not a node ID, but at least half of the nodes in the file are numbers", table.Quote(text)))
 	}
-	return checkName(text)
+
+	switch {
+	case hasControls(text):
+		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", table.Quote(text))
+	case hasUnmatchedBracket(text) && !s.hasHeader:
+		return table.Hinted("write the edges without brackets"+ifNameHint,
+			"%s is not a node ID: it has an unmatched bracket", table.Quote(text))
+	}
+	return nil
 }
 
 func errNotAnID(text, hint string) error {
 	return table.Hinted(hint, "%s is not a node ID: IDs are integers, such as 3, or names", table.Quote(text))
 }
 
-// checkName refuses binary data, and the elements of a list in brackets.
-func checkName(text string) error {
-	switch {
-	case strings.ContainsFunc(text, unicode.IsControl):
-		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", table.Quote(text))
-	case strings.Count(text, "[") != strings.Count(text, "]"):
-		return fmt.Errorf("%s is not a node ID: write the edges without brackets", table.Quote(text))
-	}
-	return nil
+// hasControls reports whether a text may be binary data.
+func hasControls(text string) bool { return strings.ContainsFunc(text, unicode.IsControl) }
+
+// hasUnmatchedBracket reports whether a text may be the first or the last element of a list in brackets.
+func hasUnmatchedBracket(text string) bool {
+	return strings.Count(text, "[") != strings.Count(text, "]")
 }
 
 func (s *spellings) hasNames() bool { return s.names != [2]int{} }
@@ -113,7 +127,8 @@ func checkLeadingZeros(nodes *nodeTable, hasSeparator bool) error {
 		digits, _ := integerDigits(text)
 		_, hasUsualSpelling := nodes.find(digits)
 		if conflict == nil && (hasUsualSpelling || padded[digits]) {
-			conflict = table.Hinted("use one spelling, or begin the names of different nodes with a letter",
+			conflict = table.Hinted("if they are different nodes, begin their names with a letter; if they are one "+
+				"node, add --graph-format edgelist",
 				"the ID %s is also written as %s", table.Quote(digits), table.Quote(text))
 		}
 		padded[digits] = true

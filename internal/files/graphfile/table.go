@@ -26,6 +26,8 @@ type textTable struct {
 	// mayHaveTimes is set if it is ambiguous whether the first column has times or nodes; see findContacts.
 	mayHaveTimes bool
 
+	beginsWithTimes bool // findContacts has set opts.NodeColumns, and not the user
+
 	// doubtfulComment is the number of the first comment line that could instead begin with a name, such as #go.
 	// It is 0 if there is no such line.
 	doubtfulComment int
@@ -316,8 +318,8 @@ func (t *textTable) splitAfterColon(line string) (fields []string, dictionary st
 
 	fields, dictionary, err = t.splitter.split(withoutSigns)
 	if len(fields) > 0 && !strings.Contains(line, ":") {
-		err = table.Hinted("if the first line is a title, begin it with #",
-			"the first line has a colon after its node, but this line has none")
+		err = table.Hinted("if the first line is a title, begin it with #; if it is an edge, use "+
+			"--graph-format edgelist", "the first line has a colon after its node, but this line has none")
 	}
 	return fields, dictionary, err
 }

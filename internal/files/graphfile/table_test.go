@@ -233,7 +233,7 @@ func TestAmbiguousTables(t *testing.T) {
 		"missing value": {"from,to\n1,2\n2,NA\n", `line 3: "NA" is not a node ID`,
 			"correct or delete the line"},
 		"two spellings": {"\"01\",\"10\"\n\"10\",\"1\"\n", `the ID "1" is also written as "01"`,
-			"one spelling"},
+			"if they are one node"},
 		"fraction": {"1 2.5", `line 1: "2.5" is not a node ID`, "--node-columns"},
 
 		"matrix":              {",fra,iad\nfra,0,90\niad,91,0\n", matrix, matrixHint},
@@ -271,7 +271,7 @@ func TestBadTables(t *testing.T) {
 		"name among IDs": {"1 2\n1 n3\n", `line 2: "n3" is not a node ID, but at least half`, ""},
 		"comma alone":    {"1,,2", "line 1: a node ID is missing", ""},
 		"comma first":    {",1", "line 1: a node ID is missing", ""},
-		"list":           {"[1, 2],\n[1, 3]\n", "without brackets", ""},
+		"list":           {"[1, 2],\n[1, 3]\n", "unmatched bracket", ""},
 		"control":        {"a b\nb \x1b[2J]\n", "control characters", ""},
 		"long name":      {"a b\nb " + strings.Repeat("c", 2000), "line 2: the node", ""},
 	})

@@ -1,0 +1,79 @@
+package graphfile
+
+import (
+	"math"
+	"slices"
+
+	"gossip/internal/files/table"
+)
+
+// This file recognizes tables of 0 and 1, such as a matrix that says which people have attended which events.
+
+// checkBinaryTable refuses a table of 0 and 1 that is not square. Read as an edge list, it has the nodes 0 and 1.
+func (t *textTable) checkBinaryTable() error {
+	hasChosenColumns := t.opts.NodeColumns != "" && !t.beginsWithTimes
+	hasCommentOfEdgeList := t.hints.konect || t.hints.edges > 0 || t.directed
+	isCertainlyEdgeList := hasChosenColumns || hasCommentOfEdgeList || t.hasNodeTitles()
+	if t.format != EdgeList || isCertainlyEdgeList || !t.isBinaryTable() {
+		return nil
+	}
+
+	ifMatrix := "give the rows and the columns different names, and add --graph-format matrix"
+	if t.hasTwoSetsOfLabels() {
+		ifMatrix = "add --graph-format matrix"
+	}
+	hint := "if each 1 links its row to its column, " + ifMatrix + "; if each line is an edge, add " +
+		"--graph-format edgelist"
+	return table.Hinted(hint, "the file is a table of 0 and 1, not a list of edges")
+}
+
+// isBinaryTable reports whether the sample has only 0 and 1, apart from titles in its first row and labels in its first
+// column. A table that is small enough to be the edge list of two nodes, or that of a star, does not count.
+func (t *textTable) isBinaryTable() bool {
+	hasOtherCells := func(r record) bool { return r.dictionary != "" || slices.ContainsFunc(r.fields[1:], isNotBinary) }
+	rows := t.sample
+	if hasOtherCells(rows[0]) {
+		rows = rows[1:]
+	}
+	if len(rows) < 2 || slices.ContainsFunc(rows, hasOtherCells) {
+		return false
+	}
+
+	_, width := widths(rows)
+	isWide := width > 3 // an edge has two nodes and a number
+	hasOnlyTwoNodes := width > 1 && !columnHas(rows, t.ends[0], isNotBinary)
+	if hasOnlyTwoNodes {
+		return isWide || len(rows) > 2 // two nodes have one edge in each direction
+	}
+
+	differsFromFirst := func(r record) bool { return !slices.Equal(r.fields[1:], rows[0].fields[1:]) }
+	return isWide && slices.ContainsFunc(rows, differsFromFirst)
+}
+
+// hasTwoSetsOfLabels reports whether both the rows and the columns have labels, and no row has the label of a column.
+func (t *textTable) hasTwoSetsOfLabels() bool {
+	m := t.matrixShape()
+	if m.titles == nil || m.labelColumns == 0 {
+		return false
+	}
+
+	labels := columnSet(t.sample[1:], 0)
+	return !slices.ContainsFunc(m.titles, func(title string) bool { return labels[title] })
+}
+
+// isBinaryMatrix reports whether the sample has no numbers other than 0 and 1, and is therefore not a matrix of times.
+func (t *textTable) isBinaryMatrix() bool {
+	m := t.matrixShape()
+	for _, r := range t.sample[m.titleRows:] {
+		if slices.ContainsFunc(r.fields[m.labelColumns:], isNotBinary) {
+			return false
+		}
+	}
+	return true
+}
+
+// isNotBinary reports whether a cell is anything but 0, 1 or a missing value.
+func isNotBinary(cell string) bool {
+	x, err := parseNumber(cell)
+	return err != nil || (x != 0 && x != 1 && !math.IsNaN(x))
+}
