@@ -27,14 +27,10 @@ func (t *textTable) checkBinaryTable() error {
 	return table.Hinted(hint, "the file is a table of 0 and 1, not a list of edges")
 }
 
-// isBinaryTable reports whether the sample has only 0 and 1, apart from titles in its first row and labels in its first
-// column. A table that is small enough to be the edge list of two nodes, or that of a star, does not count.
+// isBinaryTable reports whether the rows of the sample have only 0 and 1 after their first column, which may have
+// labels. A table that could be the edge list of two nodes, or that of a star, does not count.
 func (t *textTable) isBinaryTable() bool {
-	hasOtherCells := func(r record) bool { return r.dictionary != "" || slices.ContainsFunc(r.fields[1:], isNotBinary) }
-	rows := t.sample
-	if hasOtherCells(rows[0]) {
-		rows = rows[1:]
-	}
+	rows := withoutTitlesAndTotals(t.sample)
 	if len(rows) < 2 || slices.ContainsFunc(rows, hasOtherCells) {
 		return false
 	}
@@ -46,8 +42,35 @@ func (t *textTable) isBinaryTable() bool {
 		return isWide || len(rows) > 2 // two nodes have one edge in each direction
 	}
 
-	differsFromFirst := func(r record) bool { return !slices.Equal(r.fields[1:], rows[0].fields[1:]) }
+	differsFromFirst := func(r record) bool { return !slices.Equal(leadingCells(r), leadingCells(rows[0])) }
 	return isWide && slices.ContainsFunc(rows, differsFromFirst)
+}
+
+// withoutTitlesAndTotals drops the first and the last row if they have other cells than 0 and 1, unless they look like
+// edges.
+func withoutTitlesAndTotals(rows []record) []record {
+	first := rows[0]
+	mayBeTitles := len(first.fields) > 3 || first.fields[0] == "" || slices.ContainsFunc(first.fields, isWord)
+	if mayBeTitles && hasOtherCells(first) {
+		rows = rows[1:]
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+
+	last := rows[len(rows)-1]
+	mayBeTotals := len(last.fields) > 3 && isWord(last.fields[0])
+	if mayBeTotals && hasOtherCells(last) {
+		rows = rows[:len(rows)-1]
+	}
+	return rows
+}
+
+// leadingCells returns up to three cells after the first column. Later columns may have totals or remarks.
+func leadingCells(r record) []string { return r.fields[1:min(len(r.fields), 4)] }
+
+func hasOtherCells(r record) bool {
+	return r.dictionary != "" || slices.ContainsFunc(leadingCells(r), isNotBinary)
 }
 
 // hasTwoSetsOfLabels reports whether both the rows and the columns have labels, and no row has the label of a column.

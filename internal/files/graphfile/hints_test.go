@@ -79,7 +79,7 @@ func TestTheHintNamesTheFlagThatReadsTheFile(t *testing.T) {
 	}
 }
 
-func TestBinaryTablesThatNeedNames(t *testing.T) {
+func TestBinaryTablesThatNeedEditing(t *testing.T) {
 	const err, hint = "a table of 0 and 1", "give the rows and the columns different names, and add --graph-format"
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"tall":           {"1 0 1\n0 1 1\n1 1 0\n0 0 1\n", err, hint},
@@ -90,6 +90,10 @@ func TestBinaryTablesThatNeedNames(t *testing.T) {
 		"both numbered":  {",1,2,3\n1,1,0,1\n2,0,1,1\n", err, hint},
 		"days as labels": {"2020-01-01,1,0,1\n2020-01-02,0,1,1\n", err, hint},
 	})
+	checkRefusals(t, Options{}, map[string]refusalCase{
+		"row of totals":     {",a,b,c\np,1,0,1\nq,0,1,1\ntotal,1,1,2\n", err, ""},
+		"column of remarks": {",a,b,c,note\np,1,0,1,new\nq,0,1,1,old\n", err, ""},
+	})
 	checkRefusals(t, Options{Format: Matrix, Header: HeaderYes}, map[string]refusalCase{
 		"with the flags": {"a,b\n1,0\n0,1\n1,1\n", "3 rows, but 2 columns", "give it as many rows as columns"},
 	})
@@ -98,9 +102,11 @@ func TestBinaryTablesThatNeedNames(t *testing.T) {
 func TestEdgeListsThatResembleRefusedFiles(t *testing.T) {
 	const header = "line 1 was read as a header"
 	checkGraphs(t, Options{}, map[string]graphCase{
-		"two nodes":       {"0 1 1\n1 0 1\n", "0-1:1", "merged 1 reverse or parallel edge"},
-		"star":            {"2 1 1\n3 1 0\n4 1 1\n", "1-2:1 | 1-3:0 | 1-4:1", ""},
-		"wide star":       {"2 1 1 1\n3 1 1 1\n", "1-2:1 | 1-3:1", "ignored the columns from 4 on"},
+		"two nodes": {"0 1 1\n1 0 1\n", "0-1:1", "merged 1 reverse or parallel edge"},
+		"star":      {"2 1 1\n3 1 0\n4 1 1\n", "1-2:1 | 1-3:0 | 1-4:1", ""},
+		"wide star": {"2 1 1 1\n3 1 1 1\n", "1-2:1 | 1-3:1", "ignored the columns from 4 on"},
+		"three nodes": {"1 2\n0 1\n1 0\n1 1\n", "0-1 | 1-2",
+			"dropped 1 self-loop; merged 1 reverse or parallel edge"},
 		"known titles":    {"from,to\n0,1\n1,0\n0,1\n", "0-1", header + "; merged 2 reverse or parallel edges"},
 		"shortened names": {"Source,Target\na [x],b [y\n", "a [x]-b [y", header},
 	})
