@@ -106,9 +106,9 @@ func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 		PID:   node.PID,
 		State: NodeRunning,
 		Peers: []int{},
+		Down:  []int{},
 
 		IDInFile: n.record.File.IDInFile(node.ID),
-		Down:     []int{},
 	}
 
 	c, err := n.dial(ctx, node)

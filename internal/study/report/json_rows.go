@@ -36,7 +36,8 @@ func (r *Report) RowResults(point int) iter.Seq[RowResult] {
 			case measure.PerMessage:
 				result.Message = x.id
 			default:
-				result = RowResult{Run: x.run.Number + 1, Node: x.id, Name: names.Name(x.id), IDInFile: names.IDInFile(x.id)}
+				result = RowResult{Run: x.run.Number + 1, Node: x.id, Name: names.Name(x.id)}
+				result.IDInFile = names.IDInFile(x.id)
 			}
 
 			result.Metrics = x.valuesByName(metrics)
