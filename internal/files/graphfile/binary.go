@@ -36,11 +36,14 @@ func (t *textTable) isBinaryTable() bool {
 	}
 
 	_, width := widths(rows)
-	isWide := width > 3 // an edge has two nodes and a number
 	hasOnlyTwoNodes := width > 1 && !columnHas(rows, t.ends[0], isNotBinary)
 	if hasOnlyTwoNodes {
-		return isWide || len(rows) > 2 // two nodes have one edge in each direction
+		return width > 2 || len(rows) > 2 // two nodes have one edge in each direction
 	}
+
+	// Three columns of numbers may be edges with weights.
+	hasNoLabel := func(r record) bool { return !isWord(r.fields[0]) }
+	isWide := width > 3 || (width == 3 && !slices.ContainsFunc(rows, hasNoLabel))
 
 	differsFromFirst := func(r record) bool { return !slices.Equal(leadingCells(r), leadingCells(rows[0])) }
 	return isWide && slices.ContainsFunc(rows, differsFromFirst)

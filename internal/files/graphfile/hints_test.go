@@ -84,6 +84,8 @@ func TestBinaryTablesThatNeedEditing(t *testing.T) {
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"tall":           {"1 0 1\n0 1 1\n1 1 0\n0 0 1\n", err, hint},
 		"wide":           {"1 0 1 0 0\n0 1 1 0 1\n", err, hint},
+		"two rows":       {"1 0 1\n0 1 1\n", err, hint},
+		"two columns":    {"p,1,0\nq,0,1\nr,1,1\n", err, hint},
 		"only titles":    {"a,b\n1,0\n0,1\n1,1\n", err, hint},
 		"only labels":    {"p,1,0,1\nq,0,1,1\n", err, hint},
 		"numbered rows":  {"id,a,b,c\n1,1,0,1\n2,0,1,1\n", err, hint},
@@ -102,7 +104,7 @@ func TestBinaryTablesThatNeedEditing(t *testing.T) {
 func TestEdgeListsThatResembleRefusedFiles(t *testing.T) {
 	const header = "line 1 was read as a header"
 	checkGraphs(t, Options{}, map[string]graphCase{
-		"two nodes": {"0 1 1\n1 0 1\n", "0-1:1", "merged 1 reverse or parallel edge"},
+		"two nodes": {"0 1 1\n", "0-1:1", ""},
 		"star":      {"2 1 1\n3 1 0\n4 1 1\n", "1-2:1 | 1-3:0 | 1-4:1", ""},
 		"wide star": {"2 1 1 1\n3 1 1 1\n", "1-2:1 | 1-3:1", "ignored the columns from 4 on"},
 		"three nodes": {"1 2\n0 1\n1 0\n1 1\n", "0-1 | 1-2",

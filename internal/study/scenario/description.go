@@ -104,8 +104,7 @@ func (w *Sweep) hashContents() string {
 	if setup.Topology.Kind == topology.File {
 		graph, _ := setup.Graphs.Generate(setup.Topology) // cannot fail: setTopology has read the same graph
 		fmt.Fprintln(hash, graph.FileIDs())
-		file := graph.FileInfo()
-		for _, name := range slices.Concat(file.Names, file.TextIDs) { // these decide which nodes the flags refer to
+		for _, name := range graph.FileInfo().Names { // the names decide which nodes the flags refer to
 			fmt.Fprintf(hash, "%q", name)
 		}
 		_ = topology.Write(hash, graph, topology.EdgeList, topology.WriteOptions{})
