@@ -9,7 +9,8 @@ import (
 
 var kindNames = map[Kind]string{
 	0: "none", ProbeFailed: "ProbeFailed", OnlyTCP: "OnlyTCP", Refuted: "Refuted", RefutedDeath: "RefutedDeath",
-	Marked: "Marked", Confirmed: "Confirmed", Failed: "Failed", Joined: "Joined", Left: "Left", Started: "Started", Leaving: "Leaving",
+	Marked: "Marked", Confirmed: "Confirmed", Failed: "Failed", Joined: "Joined", Left: "Left",
+	Started: "Started", Leaving: "Leaving",
 	banner: "banner", preparing: "preparing", named: "named", startedAs: "startedAs", notified: "notified",
 	mentioned: "mentioned",
 }
