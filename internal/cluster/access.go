@@ -6,6 +6,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
 	"gossip/internal/cluster/record"
+	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/fault"
 	"gossip/internal/real/keytls"
 	"gossip/internal/real/node"
@@ -18,6 +19,30 @@ func (n *Network) Key() *keytls.Key { return n.key }
 func (n *Network) requireKey(keyFile string) {
 	n.record.Format = max(n.record.Format, record.TLSFormat)
 	n.record.KeyFile = keyFile
+}
+
+// makeKey creates the secrets that the network needs, and reads its TLS key, if it has one, into n.key.
+func (n *Network) makeKey() error {
+	// The file at KeyPath holds the key for datagrams or the key for TLS. A network on slices that the user has started
+	// uses the TLS key of those slices, so its KeyFile is another file.
+	hasOwnTLSKey := n.record.KeyFile == n.dir.KeyPath()
+	if n.record.HasDatagrams() || hasOwnTLSKey {
+		if err := n.dir.WriteNewKey(); err != nil {
+			return err
+		}
+	}
+
+	if n.record.NodeSettings().Signed && !n.record.Resumed {
+		if err := n.dir.EnsureSigningSecret(); err != nil {
+			return err
+		}
+	}
+	return n.readKey()
+}
+
+func (n *Network) readKey() (err error) {
+	n.key, err = statedir.KeyOf(&n.record)
+	return err
 }
 
 // hasTLSOnLoopback reports whether the network has TLS only because the kernel cannot identify callers.
