@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gossip/internal/cluster/record"
+	"gossip/internal/core/dataset"
 )
 
 // addDataArgs adds the arguments that tell the nodes how to divide the rows of the training data. Each node gets the
@@ -26,4 +27,12 @@ func addDataArgs(rec *record.Network, o StartOptions) {
 		ownArgs[node.ID] = append(slices.Clip(ownArgs[node.ID]), fmt.Sprintf("--data-share=%d", share))
 		rec.OwnArgs = ownArgs // rec keeps the caller's map unless some node needs the flag
 	}
+}
+
+// storeData writes the training data of a new network to its directory. data is nil unless the protocol learns.
+func (n *Network) storeData(data *dataset.Set) error {
+	if data == nil {
+		return nil
+	}
+	return n.dir.WriteData(&n.record, data.Encode())
 }

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster/host"
+	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/real/client"
@@ -28,6 +29,8 @@ type Network struct {
 	lock     *statedir.Lock // the lock of the network, held while this process changes it
 	lifeline *host.Lifeline // nil unless the nodes end with this process, see StartOptions
 	monitor  *Monitor       // nil unless Monitor was called
+
+	pendingJob *nomad.PendingJob // nil except during a start on Nomad
 }
 
 // Record returns a copy of the record. For the peers and topics that the nodes have now, see Current.

@@ -9,7 +9,6 @@ import (
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/slice"
 	"gossip/internal/cluster/statedir"
@@ -36,17 +35,21 @@ func (d StateDir) DefaultKeyFile(network string) string {
 	return statedir.NetworkDir{Root: d.Path, Network: network}.SharedKeyPath()
 }
 
-// place finds the hosts of a new network, and gives each host a block of consecutive node IDs. If Nomad starts the
-// slices, place returns the Nomad job. Otherwise job is nil.
-func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.PendingJob, err error) {
+// place finds the other hosts that the options ask for, if any, and gives each a block of consecutive node IDs. The
+// caller has to call endPlacement.
+func (n *Network) place(ctx context.Context, o StartOptions) (err error) {
+	if o.Hosts() == 0 {
+		return nil
+	}
+
 	rec := &n.record
 	for _, addr := range o.Slices {
 		name, _, _ := net.SplitHostPort(addr)
 		rec.Hosts = append(rec.Hosts, record.Host{Name: name, Addr: addr})
 	}
 	if o.Job != nil {
-		if job, err = n.placeJob(ctx, *o.Job, o.ReadyTimeout); err != nil {
-			return nil, err
+		if n.pendingJob, err = n.placeJob(ctx, *o.Job, o.ReadyTimeout); err != nil {
+			return err
 		}
 	}
 
@@ -56,7 +59,26 @@ func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.Pending
 		end := (i + 1) * len(ids) / len(rec.Hosts)
 		rec.Hosts[i].Nodes = slices.Clone(ids[start:end])
 	}
-	return job, nil
+	return nil
+}
+
+// keepPlacement records the other hosts of the network, if it has any, so that they outlast this process.
+func (n *Network) keepPlacement() error {
+	if len(n.record.Hosts) == 0 {
+		return nil
+	}
+	if err := n.dir.RecordHosts(&n.record); err != nil {
+		return err
+	}
+
+	n.pendingJob.Keep()
+	return nil
+}
+
+// endPlacement ends what place has begun. It removes a Nomad job, unless keepPlacement has succeeded.
+func (n *Network) endPlacement() {
+	n.pendingJob.Close()
+	n.pendingJob = nil
 }
 
 // checkAddresses refuses a network in which some nodes have loopback addresses and others do not.

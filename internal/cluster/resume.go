@@ -13,7 +13,6 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
-	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/real/proc"
 )
@@ -75,7 +74,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
 	o.movesIfTaken = o.MovePorts && o.PortsOrigin == 0
-	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomad.PendingJob) error {
+	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch) error {
 		for _, id := range n.record.IDs() {
 			if _, exists := l.journals[id]; !exists {
 				damaged = append(damaged, Damage{Node: id, What: "it is missing"})
@@ -85,7 +84,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 		cost := host.CostOf(&n.record, n.record.IDs())
 		linkingTime := readyTimeout(len(n.record.Nodes), cost.Links)
 		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linkingTime+l.readingTime())
-		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
+		return l.close(n.launchAll(ctx, o.StartOptions, l))
 	})
 	if err != nil {
 		return nil, nil, err

@@ -7,52 +7,60 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/nomad"
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 )
 
-// replaceEarlier starts a network in the directory of an earlier network of the same name. It removes the earlier
-// network's files, calls launchNew, and closes the launch. If the earlier network was durable, the files for resuming
-// it stay until launchNew has succeeded, and are then set aside if they hold data.
-func (n *Network) replaceEarlier(ctx context.Context, o StartOptions, l *launch, job *nomad.PendingJob) error {
-	earlier, err := n.stateDir.read(n.record.Network)
-	wasDurable := err == nil && earlier.record.Durable
-	mayHoldData := wasDurable && earlier.dataStatus(ctx) != record.DataNone
-	if mayHoldData {
-		if err := n.dir.PrepareSetAside(&earlier.record); err != nil {
-			return l.close(err)
+// An earlierNetwork is what a new network finds in the directory of its name.
+type earlierNetwork struct {
+	network     *Network // nil if there is none
+	mayHoldData bool     // it is durable, and its journals are not known to be empty
+	keptFiles   []string // the files that stay in the directory until the new network runs
+}
+
+// beginReplacing removes the files of an earlier network of the same name. If that was durable, the files for resuming
+// it stay until commitReplacing.
+func (n *Network) beginReplacing(ctx context.Context) (earlierNetwork, error) {
+	network, err := n.stateDir.read(n.record.Network)
+	wasDurable := err == nil && network.record.Durable
+	earlier := earlierNetwork{
+		network:     network,
+		mayHoldData: wasDurable && network.dataStatus(ctx) != record.DataNone,
+		keptFiles:   []string{statedir.KeyFile, statedir.HostsFile}, // these belong to the new network already
+	}
+	if earlier.mayHoldData {
+		if err := n.dir.PrepareSetAside(&network.record); err != nil {
+			return earlier, err
 		}
 	}
 
-	kept := []string{statedir.KeyFile, statedir.HostsFile} // these files belong to the new network already
 	if wasDurable {
-		kept = append(kept, earlier.record.JournalsName(), earlier.record.DataName(), statedir.RecordFile,
-			statedir.BackupFile)
+		earlier.keptFiles = append(earlier.keptFiles, network.record.JournalsName(), network.record.DataName(),
+			statedir.RecordFile, statedir.BackupFile)
 	}
 	if n.record.NodeSettings().Signed || wasDurable {
-		kept = append(kept, statedir.SigningSecretFile)
+		earlier.keptFiles = append(earlier.keptFiles, statedir.SigningSecretFile)
 	}
-	if err := n.dir.Empty(kept...); err != nil {
-		return l.close(err)
-	}
+	return earlier, n.dir.Empty(earlier.keptFiles...)
+}
 
-	launchErr := n.launchNew(ctx, o, l, job)
-	if err := l.close(launchErr); err != nil {
-		n.removeRemoteJournals()
-		return errors.Join(err, n.dir.Empty(kept...))
-	}
+// cancelReplacing removes the files of a new network that has failed to start.
+func (n *Network) cancelReplacing(earlier earlierNetwork) error {
+	n.removeRemoteJournals()
+	return n.dir.Empty(earlier.keptFiles...)
+}
 
-	if mayHoldData {
+// commitReplacing sets the earlier network aside if it holds data, and otherwise removes what is left of it.
+func (n *Network) commitReplacing(ctx context.Context, earlier earlierNetwork) {
+	if earlier.mayHoldData {
 		n.finishReplacingOrWarn(ctx)
-		return nil
+		return
 	}
 
 	n.removeEarlierFiles()
-	if earlier != nil {
-		earlier.removeRemoteJournals()
+	if earlier.network != nil {
+		earlier.network.removeRemoteJournals()
 	}
-	return nil
 }
 
 // removeEarlierFiles removes the journals and the training data of earlier networks of the same name.

@@ -104,6 +104,28 @@ func readyTimeout(nodes, links int) time.Duration {
 	return 10*time.Second + time.Duration(nodes)*20*time.Millisecond + time.Duration(links)*time.Millisecond
 }
 
+// planNetwork returns the network that the options describe, without processes or files. It fails if this machine
+// cannot run it.
+func (d StateDir) planNetwork(o StartOptions) (*Network, error) {
+	n := d.newNetwork(newRecord(o))
+	needsKey := o.TLS || host.CheckCallers(&n.record) != nil
+	if needsKey {
+		n.requireKey(cmp.Or(o.KeyFile, n.dir.KeyPath()))
+	}
+
+	for _, id := range n.record.IDs() {
+		if err := n.record.SetTopics(id, o.Topics[id]); err != nil {
+			return nil, err
+		}
+	}
+	if o.Hosts() == 0 {
+		if err := host.CheckCapacity(&n.record, n.record.IDs()); err != nil {
+			return nil, err
+		}
+	}
+	return n, nil
+}
+
 func newRecord(o StartOptions) record.Network {
 	lastID := o.Graph.ID(o.Graph.Len() - 1)
 	rec := record.Network{
