@@ -108,8 +108,8 @@ type Splitter interface {
 }
 
 // Settler is a Behavior that needs some time before it uses a new link or subscription, such as a protocol with a mesh.
-// Commands that change a real network wait until the nodes have settled, so that no node misses the next message. A
-// Settler must set Setup.Settle, which tells the commands how long settling may take.
+// Commands that start or change a real network wait until the nodes have settled, so that no node misses the next
+// message. A Settler must set Setup.Settle, which tells the commands how long settling may take.
 type Settler interface {
 	// IsSettling reports whether the node has yet to adapt to a new link or subscription. It must not change or send
 	// anything.

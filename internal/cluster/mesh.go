@@ -9,8 +9,8 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// awaitMeshes waits after a change until the nodes have grafted the peers that they need, see gossip.MeshKeeper.
-// A timeout is not an error, because faults can prevent a graft, and the nodes keep trying.
+// awaitMeshes waits after a start or a change until the nodes have grafted the peers that they need, see
+// protocol.Settler. A timeout is not an error, because faults can prevent a graft, and the nodes keep trying.
 func (n *Network) awaitMeshes(ctx context.Context) {
 	meshTime := n.record.MeshTime()
 	if meshTime == 0 {

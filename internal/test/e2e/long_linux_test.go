@@ -16,6 +16,7 @@ func TestLongFailures(t *testing.T) {
 	t.Run("paths", TestPathsInRealProcesses)
 	sub(t, "commands are interrupted", (*lab).commandsAreInterrupted)
 	sub(t, "commands on hosts are interrupted", (*lab).commandsOnHostsAreInterrupted)
+	t.Run("first messages", TestTheFirstMessageLeavesItsOrigin)
 	t.Run("memberships", TestMemberships)
 	sub(t, "the disk is full", (*lab).diskIsFull)
 	sub(t, "slow readers", (*lab).slowReaders)
