@@ -172,7 +172,7 @@ func (n *Network) adoptSaved() error {
 
 	reports, failures := n.savedReports(n.record.IDs())
 	for _, failure := range failures {
-		n.stateDir.warnf("%s; that node resumes without the latest changes of its peers and subscriptions", failure)
+		n.stateDir.warnf("%s; that node may lack the latest changes of its peers and subscriptions", failure)
 	}
 
 	next := n.record.Clone()

@@ -113,6 +113,11 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 // record the stop there, so the network may later be reported as having died.
 func (n *Network) endNodes(ctx context.Context) error {
 	isFirstAttempt := !n.record.Stopping
+	if n.record.Durable && isFirstAttempt && n.record.CheckPeers() == nil {
+		// Ask for the peers and topics, because a node may have no file of them, as in releases before 0.4.0.
+		n.adopt(ctx, n.record.IDs())
+	}
+
 	n.record.Stopping = true
 	n.record.Died = false
 	_ = n.dir.Write(&n.record)

@@ -26,6 +26,7 @@ const reportInterval = 250 * time.Millisecond
 // If the whole network stops, the node only empties its outboxes.
 func (n *Node) drain(why departure) wire.StopReply {
 	n.do(func(d *driver) { d.leave(why.wholeNetwork) })
+	_ = n.saveLists() // repeats a write that has failed, as on a full disk, and logs a further failure
 	n.awaitWhileProgressing(why, func(d *driver) bool { return !d.core.Leaving() })
 
 	n.do(func(d *driver) {

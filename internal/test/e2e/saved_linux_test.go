@@ -140,7 +140,7 @@ func (l *lab) changedNodesRunOnSlices() {
 func (l *lab) savedFileIsDamaged() {
 	l.startAndChange()
 	path := l.savedFile(1)
-	l.do("stop-network")
+	l.kill(1, 2, 3) // a stop would ask the nodes, and so not depend on the file
 
 	require.NoError(l, os.Truncate(path, 20))
 	assert.Contains(l, l.do("start-network --resume --ports-origin 0"), "warning: cannot use "+path+": it is damaged")
