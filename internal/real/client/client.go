@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"strings"
 	"syscall"
 	"time"
 
@@ -32,6 +33,21 @@ type RemoteError struct {
 }
 
 func (e *RemoteError) Error() string { return e.Text }
+
+// isUnknownVerb reports whether a node has refused a verb that its release does not have. Only the text of the refusal
+// says so, because these releases send nothing else.
+func isUnknownVerb(err error) bool {
+	refusal, isRefusal := errors.AsType[*RemoteError](err)
+	return isRefusal && strings.HasPrefix(refusal.Text, "unknown verb")
+}
+
+// unlessRefusal returns nil if err is a node's refusal, and otherwise err.
+func unlessRefusal(err error) error {
+	if _, isRefusal := errors.AsType[*RemoteError](err); isRefusal {
+		return nil
+	}
+	return err
+}
 
 // ClosedError says that the other side closed the connection before it replied.
 type ClosedError struct {

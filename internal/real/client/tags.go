@@ -2,9 +2,7 @@ package client
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/tag"
@@ -35,8 +33,7 @@ func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.
 		err = c.call(ctx, wire.VerbTag, request, &reply)
 	}
 
-	// A node of an earlier release knows neither verb.
-	if refused, ok := errors.AsType[*RemoteError](err); ok && strings.HasPrefix(refused.Text, "unknown verb") {
+	if isUnknownVerb(err) {
 		return reply, &FixedTagsError{c.identity.Node}
 	}
 	return reply, err

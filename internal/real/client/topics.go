@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gossip/internal/base/problem"
@@ -25,13 +24,13 @@ func restartAdvice(node int) problem.Advice {
 
 // CheckTopics returns a *NoTopicsError if the node does not know topics.
 func (c *Client) CheckTopics(ctx context.Context) error {
-	// A node that knows topics accepts this request, so a refusal means that the node does not know the verb.
+	// The request changes nothing. A node that knows the verb may still refuse it, as when its disk is full.
 	changeNothing := wire.TopicsRequest{Topics: []string{}}
 	err := c.call(ctx, wire.VerbSubscribe, changeNothing, new(wire.TopicsReply))
-	if _, refused := errors.AsType[*RemoteError](err); refused {
+	if isUnknownVerb(err) {
 		return &NoTopicsError{c.identity.Node}
 	}
-	return err
+	return unlessRefusal(err)
 }
 
 // Subscribe adds subscriptions to those of the node.
@@ -48,10 +47,12 @@ func (c *Client) changeTopics(ctx context.Context, verb string, topics []string)
 	if len(topics) == 0 {
 		return nil
 	}
-	if err := c.CheckTopics(ctx); err != nil {
-		return err
+
+	err := c.call(ctx, verb, wire.TopicsRequest{Topics: topics}, new(wire.TopicsReply))
+	if isUnknownVerb(err) {
+		return &NoTopicsError{c.identity.Node}
 	}
-	return c.call(ctx, verb, wire.TopicsRequest{Topics: topics}, new(wire.TopicsReply))
+	return err
 }
 
 // Post is like Publish, but the message may have a topic or be urgent.

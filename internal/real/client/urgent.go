@@ -2,9 +2,7 @@ package client
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/wire"
@@ -24,13 +22,8 @@ func (e *NoPriorityError) Advice() problem.Advice { return restartAdvice(e.Node)
 func (c *Client) CheckUrgent(ctx context.Context) error {
 	// Every node refuses an empty text, so nothing is published. The error tells whether the node knows the verb.
 	err := c.call(ctx, wire.VerbUrgent, wire.PostRequest{}, new(wire.PostReply))
-	refusal, refused := errors.AsType[*RemoteError](err)
-	switch {
-	case !refused:
-		return err
-	case strings.HasPrefix(refusal.Text, "unknown verb"):
+	if isUnknownVerb(err) {
 		return &NoPriorityError{c.identity.Node}
-	default: // the node knows the verb, and has refused the empty text
-		return nil
 	}
+	return unlessRefusal(err)
 }
