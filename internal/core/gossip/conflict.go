@@ -98,10 +98,16 @@ func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
 		p.Path = n.Paths().New(path)
 	}
 
-	if stored := n.heldMessage(m.Key); stored != nil && !stored.sameAs(m) {
+	if n.Conflicts(m) {
 		return Packet{}, ErrConflict
 	}
 	return p, nil
+}
+
+// Conflicts reports whether the node holds another text or topic under the key of a message.
+func (n *Node) Conflicts(m *Message) bool {
+	held := n.heldMessage(m.Key)
+	return held != nil && !held.sameAs(m)
 }
 
 // heldMessage returns the stored message or the spare (see KeepSpare) with this key, or nil.

@@ -72,7 +72,7 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 		return false
 	case known:
 		return true
-	case !n.store.retains(m.Key):
+	case !n.store.Retains(m.Key):
 		return false
 	}
 
@@ -141,8 +141,8 @@ func (s *Store) hasRoomForPath() bool {
 // elements that were newly allocated for the packet, and one more element for this node.
 func (s *Store) arrivalSize() int64 { return arrivalBytes + s.arena.paths.bytes + pathBytes }
 
-// retains reports whether the time of a key is within the range that the store keeps.
-func (s *Store) retains(key Key) bool {
+// Retains reports whether the time of a key is within the range that the store keeps.
+func (s *Store) Retains(key Key) bool {
 	limits := &s.arena.admission
 	return limits.Retain == 0 || (key.Time >= limits.horizon && !s.isAhead(key))
 }
@@ -152,7 +152,7 @@ func (s *Store) isAhead(key Key) bool { return key.Time > int64(s.arena.now+MaxC
 
 // declines reports whether it is useless to ask for a message: the node would neither store it nor relay it.
 func (s *Store) declines(key Key) bool {
-	return !s.retains(key) || (s.Full() && s.arena.admission.passed.has(key))
+	return !s.Retains(key) || (s.Full() && s.arena.admission.passed.has(key))
 }
 
 // forgetOld forgets the messages that are too old, and sets the timer for its next run. If that frees memory, the node

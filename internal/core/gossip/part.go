@@ -110,7 +110,7 @@ func (n *Node) receivePart(from NodeID, p *Packet) {
 		n.decline(from, p)
 		return
 	}
-	if !n.store.retains(p.Message.Key) {
+	if !n.store.Retains(p.Message.Key) {
 		return
 	}
 
@@ -148,7 +148,7 @@ func (e *Env) Deliver(parts ...protocol.Part) (i int, isNew bool) {
 func (e *Env) lacksTextOf(p *part) bool {
 	i, isStored := e.store.Find(p.Key())
 	if !isStored {
-		return e.node().Subscribes(p.message.Topic) && e.store.retains(p.Key())
+		return e.node().Subscribes(p.message.Topic) && e.store.Retains(p.Key())
 	}
 
 	stored := e.store.record(i).Message

@@ -30,7 +30,7 @@ func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 	}
 
 	isFromOrigin := p.Path.Len() == 1
-	if !isFromOrigin || !s.retains(m.Key) {
+	if !isFromOrigin || !s.Retains(m.Key) {
 		return false, false
 	}
 	if !s.tryRoom(m.size()) {

@@ -49,16 +49,11 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufi
 }
 
 func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
-	switch {
-	case len(post.Text) > d.cfg.TextLimit:
+	if len(post.Text) > d.cfg.TextLimit {
 		return nil, fmt.Errorf("the text has %d bytes, but the limit is %d", len(post.Text), d.cfg.TextLimit)
-	case d.draining:
-		return nil, errStopping(d.cfg.ID)
-	case !d.protocol.SpreadsMessages():
-		return nil, fmt.Errorf("protocol %s does not spread messages; /STATUS returns its %s",
-			d.protocol.Name, d.protocol.Task.Progress)
-	case d.diskErr != nil:
-		return nil, errDisk(d.cfg.ID, d.diskErr)
+	}
+	if err := d.checkTakesMessages(); err != nil {
+		return nil, err
 	}
 
 	m, err := d.step(gossip.Event{
@@ -75,6 +70,20 @@ func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
 		d.paceOf(post.IsUrgent).charge(len(post.Text))
 	}
 	return m, err
+}
+
+// checkTakesMessages fails if the node can take no message from a client now.
+func (d *driver) checkTakesMessages() error {
+	switch {
+	case d.draining:
+		return errStopping(d.cfg.ID)
+	case !d.protocol.SpreadsMessages():
+		return fmt.Errorf("protocol %s does not spread messages; /STATUS returns its %s",
+			d.protocol.Name, d.protocol.Task.Progress)
+	case d.diskErr != nil:
+		return errDisk(d.cfg.ID, d.diskErr)
+	}
+	return nil
 }
 
 // errStoreFull returns the error for a message that does not fit into the store.

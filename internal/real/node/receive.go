@@ -2,7 +2,6 @@ package node
 
 import (
 	"bytes"
-	"fmt"
 	"io"
 	"unicode/utf8"
 
@@ -96,17 +95,4 @@ func (d *driver) handlePacket(from gossip.NodeID) error {
 		d.step(ev)
 	}
 	return nil
-}
-
-// parseOneShotRelay parses a /RELAY that a client has sent, rather than a peer over its link. The last node of the path
-// counts as the sender, and must be a peer. In a signed network, the message must have a valid signature.
-func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
-	packet, err := d.parser.Relay(payload)
-	if err != nil {
-		return packet, invalid(err)
-	}
-	if from := packet.Path.Last(); !d.isPeer(from) {
-		return packet, invalid(fmt.Errorf("the path ends at node %d, which is not a peer of node %d", from, d.cfg.ID))
-	}
-	return packet, d.checkAuthentic(packet)
 }

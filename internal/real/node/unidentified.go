@@ -45,7 +45,7 @@ var errUnidentified = errors.New("permission denied: the kernel cannot identify 
 
 // serveUnidentified handles the request of an unidentified caller. It reports a refusal in up to three ways:
 //
-//   - It counts the refusal for /STATUS, if the node would have served its owner.
+//   - It counts the refusal for /STATUS, if the node would have served its owner, or if a relay conflicts.
 //   - It sends the error, because a foreign caller (see peercred.Foreign) may be waiting for the reply, even after
 //     closing its half of the connection.
 //   - It logs the refusal, because most unidentified callers have hung up and cannot see the error.
@@ -134,7 +134,7 @@ func (n *Node) publishUnidentified(d *driver, payload []byte) error {
 }
 
 func (n *Node) relayUnidentified(d *driver, payload []byte) error {
-	packet, err := d.parseOneShotRelay(payload)
+	packet, err := d.parseClientRelay(payload)
 	if err != nil {
 		return err
 	}
@@ -145,8 +145,10 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 
 	// Make sure that the relay cannot replace the text of a genuine message that is stored or may still arrive.
 	sinceNS := n.started.Add(-maxRepairAge).UnixNano()
+	claimed := packet.Message
 	if packet, err = d.core.Unverified(packet, sinceNS); err != nil {
-		return needsOwnerError{err}
+		n.refused.unidentified.Add(1)
+		return d.errConflict(claimed)
 	}
 
 	const pathElementBytes = 24
@@ -154,7 +156,7 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 	if err := n.reserveUnidentified(d, size); err != nil {
 		return err
 	}
-	return d.receivePacket(from, packet)
+	return d.receiveClientRelay(packet)
 }
 
 // reserveUnidentified fails unless unidentified callers may add a message of this size.

@@ -163,17 +163,6 @@ func replyError(out *bufio.Writer, err error) {
 	_ = reply(out, r)
 }
 
-func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
-	n.do(func(d *driver) {
-		var packet gossip.Packet
-		packet, err = d.parseOneShotRelay(payload)
-		if err == nil {
-			err = d.receivePacket(packet.Path.Last(), packet)
-		}
-	})
-	return err
-}
-
 func handlePeers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var peers []wire.PeerStatus
 	n.do(func(d *driver) { peers = d.status().Peers })
