@@ -100,21 +100,11 @@ func (b *burst) takeIfEnded(running int, latency time.Duration) (messages []burs
 	}
 	isComplete := !slices.ContainsFunc(b.latest, isIncomplete)
 
-	if time.Since(b.lastReport) >= longestPause(latency, isComplete) {
+	if time.Since(b.lastReport) >= observe.LongestPause(latency, isComplete) {
 		messages = b.latest
 		b.latest = nil
 	}
 	return messages, b.start
-}
-
-// longestPause returns the time without a delivery after which a burst has ended. isComplete says whether its messages
-// have reached all nodes.
-func longestPause(latency time.Duration, isComplete bool) time.Duration {
-	pause := 200*time.Millisecond + 2*latency // further copies may be in flight
-	if !isComplete {
-		pause += 2 * time.Second // nodes may wait for their next cycle
-	}
-	return pause
 }
 
 // takeSlowest returns the longest time from acceptance to delivery since the last call, in ms.
@@ -124,4 +114,18 @@ func (b *burst) takeSlowest() int64 {
 	slowest := b.slowest
 	b.slowest = 0
 	return slowest.Milliseconds()
+}
+
+// preferNew returns the messages of a burst without those that were sent before it, unless it has no others. A catch-up
+// and a new message would share a clock that suits neither. startNS is the start of the burst, in Unix ns.
+func preferNew(messages []observe.Traced, startNS int64) []observe.Traced {
+	isOld := func(m observe.Traced) bool {
+		return m.AcceptedNS < startNS-int64(observe.LongestPause(0, true)) // the origin reports a moment after it accepts
+	}
+
+	fresh := slices.DeleteFunc(slices.Clone(messages), isOld)
+	if len(fresh) == 0 {
+		return messages
+	}
+	return fresh
 }

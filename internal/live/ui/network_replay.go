@@ -5,7 +5,6 @@ import (
 	"math"
 	"net/http"
 	"slices"
-	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -75,13 +74,9 @@ func witnessesOf(messages []observe.Traced) (w witnesses) {
 func entryNS(rec record.Network, messages []observe.Traced) int64 {
 	first := int64(math.MaxInt64)
 	for _, m := range messages {
-		arrivalNS := m.AcceptedNS
-		if len(m.Deliveries) > 0 {
-			arrivalNS += m.Deliveries[0].TimeNS
-		}
-		first = min(first, observe.SentNS(rec.CreatedNS, m.AcceptedNS, arrivalNS))
+		first = min(first, m.EntryNS(rec))
 	}
-	return first - int64(time.Millisecond) // leaves time to show the first packet arriving
+	return first
 }
 
 // lastArrivalNS returns when the last copy of some messages arrived, in Unix ns.
@@ -124,9 +119,7 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 	}
 
 	rec := network.RecordWith(nodes)
-	sentNS := entryNS(rec, []observe.Traced{traced})
-	catchUp := catchUpStart(traced, nodes, sentNS, longestWait(rec))
-	late := dropArrivalsFrom(&traced, catchUp)
+	catchUp, late := traced.DropCatchUp(rec, nodes)
 
 	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)
 	isDashed := func(id int) bool { return slices.Contains(shown.Removed, slices.Index(shown.IDs, id)) }

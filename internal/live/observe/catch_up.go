@@ -1,4 +1,4 @@
-package ui
+package observe
 
 import (
 	"cmp"
@@ -8,9 +8,27 @@ import (
 
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
-	"gossip/internal/live/observe"
 	"gossip/internal/plugin/catalog"
 )
+
+// DropCatchUp removes the arrivals that came after the first spread of the message; CountHonest then updates the
+// figures. It returns when the catch-up began, and the nodes that got the message only by it. nodes has the status of
+// the network's nodes.
+func (t *Traced) DropCatchUp(rec record.Network, nodes []cluster.NodeInfo) (start time.Duration, late []int) {
+	start = catchUpStart(*t, nodes, t.EntryNS(rec), longestWait(rec))
+	return start, dropArrivalsFrom(t, start)
+}
+
+// EntryNS returns a time just before the message entered the network, in Unix ns.
+func (t *Traced) EntryNS(rec record.Network) int64 {
+	arrivalNS := t.AcceptedNS
+	if len(t.Deliveries) > 0 {
+		arrivalNS += t.Deliveries[0].TimeNS
+	}
+
+	const margin = time.Millisecond // leaves a replay the time to show the first packet arriving
+	return SentNS(rec.CreatedNS, t.AcceptedNS, arrivalNS) - int64(margin)
+}
 
 // noCatchUp stands for the start of a catch-up that did not happen.
 const noCatchUp = time.Duration(math.MaxInt64)
@@ -18,7 +36,7 @@ const noCatchUp = time.Duration(math.MaxInt64)
 // catchUpStart returns when nodes began to catch up on a message after its first spread, counted from its acceptance.
 // A catch-up begins after a long silence, as when a partition heals, or when only processes that are younger than the
 // message still get it. longestWait is the longest silence that the protocol and the links explain.
-func catchUpStart(m observe.Traced, nodes []cluster.NodeInfo, sentNS int64, longestWait time.Duration) time.Duration {
+func catchUpStart(m Traced, nodes []cluster.NodeInfo, sentNS int64, longestWait time.Duration) time.Duration {
 	startedNS := make(map[int]int64)
 	for _, node := range nodes {
 		startedNS[node.ID] = node.Status.StartedNS
@@ -64,7 +82,7 @@ func catchUpStart(m observe.Traced, nodes []cluster.NodeInfo, sentNS int64, long
 func longestWait(rec record.Network) time.Duration {
 	const cycles = 3 // a protocol that chooses its peers at random may miss in a cycle
 
-	wait := longestPause(rec.LongestLatency(), false)
+	wait := LongestPause(rec.LongestLatency(), false)
 	if protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params); err == nil {
 		interval, _ := protocol.Interval()
 		wait += cycles * interval
@@ -72,29 +90,25 @@ func longestWait(rec record.Network) time.Duration {
 	return wait
 }
 
+// LongestPause returns the time without a delivery after which messages have stopped spreading. isComplete says whether
+// they have reached all nodes.
+func LongestPause(latency time.Duration, isComplete bool) time.Duration {
+	pause := 200*time.Millisecond + 2*latency // further copies may be in flight
+	if !isComplete {
+		pause += 2 * time.Second // nodes may wait for their next cycle
+	}
+	return pause
+}
+
 // dropArrivalsFrom removes the arrivals of a message from a time on. It returns the IDs of the nodes that then lack
 // the message.
-func dropArrivalsFrom(m *observe.Traced, from time.Duration) (late []int) {
+func dropArrivalsFrom(m *Traced, from time.Duration) (late []int) {
 	for i := range m.Live {
 		node := &m.Live[i]
 		if len(node.Arrivals) > 0 && node.Arrivals[0].At >= from {
 			late = append(late, node.ID)
 		}
-		node.Arrivals = slices.DeleteFunc(node.Arrivals, func(a observe.Arrival) bool { return a.At >= from })
+		node.Arrivals = slices.DeleteFunc(node.Arrivals, func(a Arrival) bool { return a.At >= from })
 	}
 	return late
-}
-
-// preferNew returns the messages of a burst without those that were sent before it, unless it has no others. A catch-up
-// and a new message would share a clock that suits neither. startNS is the start of the burst, in Unix ns.
-func preferNew(messages []observe.Traced, startNS int64) []observe.Traced {
-	isOld := func(m observe.Traced) bool {
-		return m.AcceptedNS < startNS-int64(longestPause(0, true)) // the origin reports a moment after it accepts
-	}
-
-	fresh := slices.DeleteFunc(slices.Clone(messages), isOld)
-	if len(fresh) == 0 {
-		return messages
-	}
-	return fresh
 }
