@@ -2,6 +2,7 @@
 //
 //   - Publish publishes a text at a node, and can wait until enough of the nodes have it.
 //   - Trace finds out how one message spread, and Watch reports events as they happen.
+//   - Traced.Transits orders the copies of a message by cause and effect, for pictures.
 //   - Holdings lists the messages of all nodes, and HeldBy those of one node. Neither marks a message as read.
 //   - Peers shows the peers of the nodes, and OpenLogs reads their logs.
 //   - Guard ends a measurement that something else has made invalid, such as a freeze of the machine.

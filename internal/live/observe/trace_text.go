@@ -24,7 +24,7 @@ func (t Traced) WriteText(p text.Page) error {
 		if b.delivery != nil {
 			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
 		}
-		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.whyNoDelivery(b.node))
+		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.WhyNoDelivery(b.node))
 	})
 
 	p.Printf("\n")
@@ -33,10 +33,9 @@ func (t Traced) WriteText(p text.Page) error {
 	return errors.Join(summaryErr, opinionsErr)
 }
 
-// whyNoDelivery explains a branch without a delivery: other nodes got the message through this node, but the node
-// itself does not report how that copy reached it.
-func (t *Traced) whyNoDelivery(node int) string {
-	isLive := slices.ContainsFunc(t.Live, func(n Node) bool { return n.ID == node })
+// WhyNoDelivery explains why a node does not report a copy that other nodes have got through it.
+func (t *Traced) WhyNoDelivery(node int) string {
+	isLive := t.isLive(node)
 	isSilent := slices.Contains(t.Unanswered, node) || slices.Contains(t.silentOutsiders, node)
 	switch {
 	case t.HasParts && isLive && !isSilent:

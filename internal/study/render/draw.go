@@ -21,7 +21,6 @@ type Options struct {
 
 	Subtitle   string           // the text below the title; empty means the numbers of nodes and edges
 	Deliveries map[int]Delivery // how a message reached each node, by node ID; nil shows only the network
-	LastHop    int              // the largest Hop in Deliveries
 
 	Warn WarnFunc
 }

@@ -94,6 +94,13 @@ func (p pdfPage) node(n node) {
 	p.SetFillColor(look.fill.parts())
 	p.SetDrawColor(look.outline.parts())
 	p.SetLineWidth(look.width)
+
+	var dash []float64
+	if n.isDashed {
+		dash = []float64{n.dash(), n.dash()}
+	}
+	p.SetDashPattern(dash, 0)
+
 	// The outline is centered on the circle, and must end at the node's radius. "FD" fills and draws the outline.
 	p.Circle(n.at.x, n.at.y, n.radius-look.width/2, "FD")
 }

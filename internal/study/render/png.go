@@ -104,6 +104,11 @@ func (c pngCanvas) shape(s shape) {
 
 // node draws a disc in the color of the outline, and on top of it a smaller disc in the color of the fill.
 func (c pngCanvas) node(n node) {
+	if n.isDashed {
+		c.dashedNode(n)
+		return
+	}
+
 	look := n.look()
 	c.SetRGB255(look.outline.parts())
 	c.DrawCircle(n.at.x, n.at.y, n.radius)
@@ -111,6 +116,19 @@ func (c pngCanvas) node(n node) {
 	c.SetRGB255(look.fill.parts())
 	c.DrawCircle(n.at.x, n.at.y, n.radius-look.width)
 	c.Fill()
+}
+
+func (c pngCanvas) dashedNode(n node) {
+	look := n.look()
+	c.DrawCircle(n.at.x, n.at.y, n.radius-look.width/2)
+	c.SetRGB255(look.fill.parts())
+	c.FillPreserve()
+
+	c.SetRGB255(look.outline.parts())
+	c.SetLineWidth(c.resolution * look.width)
+	c.SetLineCapButt()
+	c.SetDash(c.resolution * n.dash())
+	c.Stroke()
 }
 
 // text draws the lines. It loads a font only when a line needs it.

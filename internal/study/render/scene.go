@@ -3,6 +3,7 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -25,7 +26,7 @@ type scene struct {
 
 	nodes    []node
 	fontSize float64 // the font size of the labels; 0 if there are no labels
-	lastHop  int     // see Options
+	lastHop  int     // the largest hop in Options.Deliveries
 
 	named bool // some nodes have names
 	names []placedName
@@ -42,6 +43,8 @@ type node struct {
 	hollow bool
 	isDown bool   // the node has crashed or does not reply
 	peers  string // the text of the tooltip, such as "3 peers: 1, 4, 9"
+
+	isDashed bool // the outline of this hollow node is dashed; see Delivery.IsInferred
 }
 
 // An edge joins two nodes, given by index. It is straight, or a quadratic Bézier curve with a control
@@ -62,7 +65,7 @@ func (s *scene) isBroken(e edge) bool { return s.nodes[e.a].isDown || s.nodes[e.
 
 func newScene(in input) *scene {
 	l := choose(in)
-	s := &scene{edges: sample(in.graph, in.Seed), lastHop: in.LastHop, named: in.Names != nil}
+	s := &scene{edges: sample(in.graph, in.Seed), lastHop: lastHopOf(in.Deliveries), named: in.Names != nil}
 	s.name = cmp.Or(in.Title, "Gossip network")
 	s.describe(in, l)
 
@@ -228,12 +231,22 @@ func (s *scene) labels() []line {
 	return all
 }
 
-// classes returns the SVG classes of a node besides "node": its group, and whether it is hollow.
+// classes returns the SVG classes of a node besides "node": its group, and whether it is hollow and dashed.
 func (n node) classes() string {
-	if n.hollow {
+	switch {
+	case n.isDashed:
+		return fmt.Sprintf("g%d hollow dashed", n.group)
+	case n.hollow:
 		return fmt.Sprintf("g%d hollow", n.group)
 	}
 	return fmt.Sprintf("g%d", n.group)
+}
+
+// dash returns the length of each dash and each gap in the outline of a dashed node. They divide it evenly.
+func (n node) dash() float64 {
+	const dashes = 10
+	circumference := 2 * math.Pi * (n.radius - n.look().width/2)
+	return circumference / (2 * dashes)
 }
 
 // A look holds the colors and the outline with which a node is drawn.

@@ -8,27 +8,60 @@ import (
 
 // Delivery says how a node got a message.
 type Delivery struct {
-	From int // the ID of the peer that sent the message; 0 for the origin
-	Hop  int
+	Path       []int // the IDs of the nodes from the origin to the node
+	IsInferred bool  // the node no longer reports the copy, and is drawn dashed
 }
 
-// showSpread colors each node by its hop, and also the link that delivered the message to the node. Nodes that the
-// message did not reach are hollow.
+func (d Delivery) hop() int { return len(d.Path) - 1 }
+
+// lastHopOf returns the largest hop of any delivery.
+func lastHopOf(deliveries map[int]Delivery) (last int) {
+	for _, d := range deliveries {
+		last = max(last, d.hop())
+	}
+	return last
+}
+
+// showSpread colors each node by its hop, and also the links of its path. Nodes that the message did not reach are
+// hollow.
 func (s *scene) showSpread(in input) {
 	s.edgeOpacity /= 2 // the ordinary edges fade, so that the colored edges stand out
+
+	// colorLink draws the link by which a path reaches a hop over the ordinary edge, unless it has a color already.
+	isColored := make(map[[2]int]bool)
+	colorLink := func(path []int, hop int) {
+		from, hasFrom := in.graph.Index(path[hop-1])
+		to, hasTo := in.graph.Index(path[hop])
+		a, b := min(from, to), max(from, to)
+		if hasFrom && hasTo && !isColored[[2]int{a, b}] {
+			isColored[[2]int{a, b}] = true
+			s.edges = append(s.edges, edge{a: a, b: b, color: s.hopColor(hop)})
+		}
+	}
+
 	for i := range s.nodes {
 		n := &s.nodes[i]
-		d, reached := in.Deliveries[n.id]
-		n.group = d.Hop
-		n.color = s.hopColor(d.Hop)
-		n.hollow = !reached
-		if !reached {
+		d, isReached := in.Deliveries[n.id]
+		n.hollow = !isReached || d.IsInferred
+		n.isDashed = d.IsInferred
+		if !isReached {
+			n.group = 0
 			n.color = axisColor()
+			continue
 		}
 
-		// The colored edge is drawn over the ordinary one. From is 0, which is no ID, if nobody sent the message.
-		if from, ok := in.graph.Index(d.From); ok {
-			s.edges = append(s.edges, edge{a: min(from, i), b: max(from, i), color: n.color})
+		n.group = d.hop()
+		n.color = s.hopColor(d.hop())
+		if d.hop() > 0 {
+			colorLink(d.Path, d.hop())
+		}
+	}
+
+	// A path need not continue that of its sender, for example if the sender has forwarded only a part of the message.
+	for _, n := range s.nodes {
+		d := in.Deliveries[n.id]
+		for hop := 1; hop < d.hop(); hop++ {
+			colorLink(d.Path, hop)
 		}
 	}
 }

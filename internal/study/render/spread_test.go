@@ -1,6 +1,7 @@
 package render
 
 import (
+	"bytes"
 	"fmt"
 	"testing"
 
@@ -11,14 +12,16 @@ import (
 // along returns the deliveries of a message that went from node 1 to 2, and so on.
 func along(nodes int) map[int]Delivery {
 	deliveries := make(map[int]Delivery)
-	for i := range nodes {
-		deliveries[i+1] = Delivery{From: i, Hop: i}
+	var path []int
+	for id := 1; id <= nodes; id++ {
+		path = append(path, id)
+		deliveries[id] = Delivery{Path: path}
 	}
 	return deliveries
 }
 
 func TestSVGShowsASpread(t *testing.T) {
-	opts := Options{Title: "x", Subtitle: "Reached 3 of 5", Deliveries: along(3), LastHop: 2}
+	opts := Options{Title: "x", Subtitle: "Reached 3 of 5", Deliveries: along(3)}
 	all := parse(t, bytesOf(t, cycle(t, 5), SVG, opts))
 	assert.Equal(t, "Reached 3 of 5", pick(all, "subtitle")[0].text)
 	for id, class := range map[string]string{"1": "g0", "2": "g1", "3": "g2"} {
@@ -44,18 +47,48 @@ func TestSVGShowsASpread(t *testing.T) {
 // The peer that sent the first copy may have left since, and the link to it, too.
 func TestSpreadOverNodesThatHaveLeft(t *testing.T) {
 	for _, format := range []Format{SVG, PNG, PDF} {
-		bytesOf(t, without(t, path(t, 5), 3), format, Options{Deliveries: along(5), LastHop: 4})
+		bytesOf(t, without(t, path(t, 5), 3), format, Options{Deliveries: along(5)})
 	}
-	s := drawing{graph: without(t, path(t, 5), 3), opts: Options{Deliveries: along(5), LastHop: 4}}.scene()
+	s := drawing{graph: without(t, path(t, 5), 3), opts: Options{Deliveries: along(5)}}.scene()
 	require.Len(t, s.edges, 4, "two, and what they brought")
 	assert.Equal(t, edge{a: 2, b: 3, color: s.hopColor(4)}, s.edges[3])
+}
+
+// Nodes 2 and 3 have each got their last part from the other, so only the rest of their paths leads to the origin.
+func TestASpreadHasTheWholePaths(t *testing.T) {
+	deliveries := map[int]Delivery{1: {Path: []int{1}}, 2: {Path: []int{1, 4, 3, 2}}, 3: {Path: []int{1, 2, 3}}}
+	var links []string
+	for _, link := range pick(parse(t, bytesOf(t, cycle(t, 4), SVG, Options{Deliveries: deliveries})), "first") {
+		links = append(links, link.attributes["data-a"]+"-"+link.attributes["data-b"])
+	}
+	assert.ElementsMatch(t, []string{"1-2", "2-3", "3-4", "1-4"}, links)
+}
+
+func TestAnInferredDeliveryIsDashedInEachFormat(t *testing.T) {
+	deliveries := along(3)
+	deliveries[2] = Delivery{Path: []int{1, 2}, IsInferred: true}
+	dashed := Options{Deliveries: deliveries}
+
+	nodes := pick(parse(t, bytesOf(t, path(t, 3), SVG, dashed)), "node", "hollow", "dashed")
+	require.Len(t, nodes, 1)
+	assert.Equal(t, "2", nodes[0].attributes["data-id"])
+	assert.NotEmpty(t, nodes[0].attributes["stroke-dasharray"])
+
+	for _, format := range []Format{PNG, PDF} {
+		s := drawing{graph: path(t, 3), opts: dashed}.scene()
+		var withDashes, solid bytes.Buffer
+		require.NoError(t, s.figure().write(&withDashes, format))
+		s.nodes[1].isDashed = false
+		require.NoError(t, s.figure().write(&solid, format))
+		assert.False(t, bytes.Equal(withDashes.Bytes(), solid.Bytes()), format)
+	}
 }
 
 func TestLegendFits(t *testing.T) {
 	measurer, err := newTextMeasurer()
 	require.NoError(t, err)
 	for _, nodes := range []int{2, 8, 9, 100, 3000} {
-		opts := Options{Deliveries: along(nodes), LastHop: nodes - 1}
+		opts := Options{Deliveries: along(nodes)}
 		s := drawing{graph: path(t, nodes), opts: opts}.scene()
 		words := s.legend()
 		last := words[len(words)-1]

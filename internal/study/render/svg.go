@@ -162,8 +162,13 @@ func (n node) writeSVG(out *bufio.Writer) {
 	outline := n.look().width
 	radius := n.radius - outline/2 // the outline is centered on the circle, and must end at the node's radius
 	name := withName("Gossip-Node-"+strconv.Itoa(n.id), n.name)
-	fmt.Fprintf(out, `<circle class="node %s" data-id="%d" cx="%s" cy="%s" r="%s" stroke-width="%s">`,
-		n.classes(), n.id, decimal(n.at.x), decimal(n.at.y), decimal(radius), decimal(outline))
+	dash := ""
+	if n.isDashed {
+		dash = fmt.Sprintf(` stroke-dasharray="%s"`, decimal(n.dash()))
+	}
+
+	fmt.Fprintf(out, `<circle class="node %s" data-id="%d" cx="%s" cy="%s" r="%s" stroke-width="%s"%s>`,
+		n.classes(), n.id, decimal(n.at.x), decimal(n.at.y), decimal(radius), decimal(outline), dash)
 	fmt.Fprintf(out, "<title>%s: %s</title></circle>\n", escape(name), escape(n.peers))
 }
 

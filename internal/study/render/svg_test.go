@@ -129,7 +129,7 @@ func TestSVGMarksHollowNodes(t *testing.T) {
 func TestEdgesOfNodesThatAreDownAreFaint(t *testing.T) {
 	for name, opts := range map[string]Options{
 		"network": {Hollow: []int{4}},
-		"spread":  {Hollow: []int{4}, Deliveries: along(2), LastHop: 1},
+		"spread":  {Hollow: []int{4}, Deliveries: along(2)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			document := bytesOf(t, cycle(t, 6), SVG, opts)

@@ -93,7 +93,7 @@ func TestChartsWrapLongTexts(t *testing.T) {
 
 func TestDrawingsWrapLongTitles(t *testing.T) {
 	opts := Options{Title: strings.Repeat("7", 200), Subtitle: strings.Repeat("below ", 50),
-		Deliveries: along(3), LastHop: 2}
+		Deliveries: along(3)}
 	s := drawing{graph: path(t, 3), opts: opts}.scene()
 	requireLegible(t, s.figure(), opts.Title, "…")
 	header := s.header()

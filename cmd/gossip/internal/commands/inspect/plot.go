@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -15,8 +14,6 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
-	"gossip/internal/files/nodename"
-	"gossip/internal/live/observe"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
 	"gossip/topology"
@@ -50,7 +47,8 @@ Nodes with many peers are drawn larger. A node that has crashed or does not resp
 are faint and dashed.
 
 With --message, the plot shows how one message spread. A node's color shows the number of hops that the
-message took to reach it, and nodes that do not have the message are hollow.
+message took to reach it, and nodes that do not have the message are hollow. A node that has forwarded the message,
+and has since been removed, crashed, paused or restarted, is dashed.
 
 The extension of FILE selects an image, or an export of the graph:
 
@@ -134,11 +132,10 @@ func runPlot(ctx context.Context, c *running.Command, opts plotOptions, file plo
 
 	var drawing render.Options
 	if opts.message != "" {
-		traced, err := observe.Trace(ctx, network, opts.message)
+		drawing, graph, err = drawSpread(ctx, network, opts.message, graph)
 		if err != nil {
 			return err
 		}
-		drawing = spreadOptions(traced, network.Record().Names())
 	}
 	drawing.Hollow = slices.Concat(stalled, dead)
 	drawing.Title = opts.header.Title.Or(drawing.Title)
@@ -160,11 +157,7 @@ func runPlot(ctx context.Context, c *running.Command, opts plotOptions, file plo
 // withDeadNodes adds the dead nodes and their recorded links to the graph of the live nodes. It also returns their IDs.
 // With a membership, the record has only the first contacts of a node, so a dead node gets no links.
 func withDeadNodes(live *topology.Graph, rec record.Network) (all *topology.Graph, dead []int, err error) {
-	var edges [][2]int32
-	for a, b := range live.Pairs() {
-		edges = append(edges, [2]int32{int32(a), int32(b)})
-	}
-
+	edges := edgesOf(live)
 	for _, id := range rec.IDs() {
 		if _, isLive := live.Index(id); isLive {
 			continue
@@ -189,22 +182,10 @@ func withDeadNodes(live *topology.Graph, rec record.Network) (all *topology.Grap
 	return all, dead, nil
 }
 
-// spreadOptions returns the options for a drawing that shows how a message spread.
-func spreadOptions(t observe.Traced, names nodename.Table) render.Options {
-	o := render.Options{Deliveries: make(map[int]render.Delivery), LastHop: t.LDH}
-	for _, d := range t.Deliveries {
-		o.Deliveries[d.Node] = render.Delivery{From: d.From, Hop: d.Hop}
+// edgesOf lists the edges of a graph by the IDs of their ends.
+func edgesOf(graph *topology.Graph) (edges [][2]int32) {
+	for a, b := range graph.Pairs() {
+		edges = append(edges, [2]int32{int32(a), int32(b)})
 	}
-
-	var lastDelivery observe.Moment
-	if len(t.Deliveries) > 0 { // they are ordered by time
-		lastDelivery = t.Deliveries[len(t.Deliveries)-1].Moment
-	}
-
-	excerpt := text.Printable(text.Excerpt(t.Text, 200))
-	origin := text.Page{Label: names.Label}.Node(t.Origin)
-	o.Title = fmt.Sprintf(`"%s" from node %s`, excerpt, origin)
-	o.Subtitle = fmt.Sprintf("Reached %d of %s in %s, %s", t.Reached, text.Amount(t.Nodes, "node"),
-		text.Amount(t.LDH, "hop"), text.ShortTime(lastDelivery.At()))
-	return o
+	return edges
 }
