@@ -97,6 +97,18 @@ func (r Network) MeshTime() time.Duration {
 	return p.Settle()
 }
 
+// DelaysCopies reports whether the nodes may hold a copy back until a cycle, a timer or a request.
+func (r Network) DelaysCopies() bool {
+	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
+	if err != nil {
+		return true
+	}
+
+	_, hasCycles := p.Interval()
+	hasControlPackets := len(p.Info().Packets) > 0
+	return hasCycles || hasControlPackets || p.Info().Waits || p.Linger() > 0
+}
+
 // CatchesUpOnNewLinks is gossip.Protocol.CatchesUpOnNewLinks for the network's protocol.
 func (r Network) CatchesUpOnNewLinks() bool {
 	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)

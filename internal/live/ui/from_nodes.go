@@ -12,7 +12,7 @@ import (
 
 // addTraced adds to a recording how messages spread among real nodes. Time 0 of the recording is when the first
 // message was accepted, but not earlier than notBeforeNS (a Unix time). A node that had a message before time 0 has it
-// from the start, without a sender. The recording must have every node that is on a path.
+// from the start, without a sender. The recording must have every node that is on a path. See copiesOf for latency.
 func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS int64, latency time.Duration) {
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	startNS := max(notBeforeNS, messages[0].AcceptedNS)
@@ -55,7 +55,7 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	slices.SortStableFunc(copies, byEnd)
 	for _, c := range copies {
 		r.End = max(r.End, c.end)
-		if c.kind != recording.FirstCopy {
+		if c.kind != recording.FirstCopy || c.isSuperseded {
 			continue
 		}
 
@@ -85,6 +85,9 @@ type arrivedCopy struct {
 	kind       recording.PacketKind
 	message    int  // the index in Recording.Messages
 	isEarlier  bool // the copy arrived before time 0 of the recording
+
+	// isSuperseded says that an earlier process got this first copy. The recording has the delivery at the present one.
+	isSuperseded bool
 }
 
 // byEnd orders copies by their arrival. Of two copies of a message that arrive together, one may have caused the
@@ -93,53 +96,42 @@ func byEnd(a, b arrivedCopy) int {
 	return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.message, b.message), cmp.Compare(a.path.Len(), b.path.Len()))
 }
 
+// forwardsAtOnce stands for the latency if the nodes forward every copy as soon as it arrives. The reported times then
+// say when each copy left, whatever the latency was.
+const forwardsAtOnce = time.Duration(-1)
+
 // copiesOf lists all copies of a message, with times that count from its acceptance. Nodes do not report when they
-// send, so the start of each copy is an estimate: the copy leaves its sender when the message is delivered there. If
-// the hop would then take longer than the latency of the links can explain, the copy leaves later.
-//
-// With parts, a node on a path may have forwarded a part before it had the message, or without ever getting it.
+// send, so a copy leaves its sender when it has arrived there. If its hop would then take longer than the latency of
+// the links can explain, the copy has waited for a cycle or a catch-up, and leaves later.
 func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 	const forwardingTime = 10 * time.Millisecond // how long a node may need to forward a message
-	longestHop := (latency + forwardingTime).Microseconds()
 
-	deliveredAt := make(map[gossip.NodeID]int64)
+	reportsDelivery := make(map[gossip.NodeID]bool)
 	for _, node := range m.Live {
-		for i, a := range node.Arrivals {
-			c := arrivedCopy{path: a.Path, end: max(a.At.Microseconds(), 0), kind: recording.Duplicate}
-			if i == 0 {
-				c.kind = recording.FirstCopy
-				deliveredAt[a.Path.Last()] = c.end
-			}
-			copies = append(copies, c)
-		}
+		reportsDelivery[gossip.NodeID(node.ID)] = len(node.Arrivals) > 0
 	}
 
-	// Follow the path of each copy to find when the copy left its sender. If a node on the path has no known delivery,
-	// estimate that delivery, and append it to copies. The loop does not visit the appended copies.
-	slices.SortStableFunc(copies, byEnd)
-	for i, c := range copies {
-		path := c.path.AppendIDs(nil)
-		hops := len(path) - 1
-		var sentAt int64 // when the copy left the previous node of the path
-		for hop, node := range path[:hops] {
-			at, known := deliveredAt[node]
-			estimate := max(sentAt, c.end*int64(hop)/int64(hops)) // as if all hops took equally long
-			switch {
-			case m.HasParts && (!known || at > c.end):
-				at = estimate
-			case !known: // the node has exited since
-				at = estimate
-				deliveredAt[node] = at
-				copies = append(copies, arrivedCopy{
-					path:  gossip.NewPath(path[:hop+1]),
-					start: sentAt,
-					end:   at,
-					kind:  recording.FirstCopy,
-				})
-			}
-			sentAt = min(at, c.end)
+	for _, transit := range m.Transits() {
+		if transit.IsInferred && m.HasParts { // the copy is one of many parts, and the picture has no others
+			continue
 		}
-		copies[i].start = max(sentAt, c.end-longestHop)
+
+		leftAt := transit.ReadyAt
+		if latency != forwardsAtOnce {
+			leftAt = max(leftAt, transit.At-latency-forwardingTime)
+		}
+		c := arrivedCopy{
+			path:  transit.Path,
+			start: leftAt.Microseconds(),
+			end:   transit.At.Microseconds(),
+			kind:  recording.Duplicate,
+		}
+
+		if transit.IsDelivery {
+			c.kind = recording.FirstCopy
+			c.isSuperseded = transit.IsInferred && reportsDelivery[transit.Path.Last()]
+		}
+		copies = append(copies, c)
 	}
 	return copies
 }

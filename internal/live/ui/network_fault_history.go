@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -40,7 +41,7 @@ func (h *faultHistory) add(active []record.Fault, atNS int64) {
 }
 
 // activeDuring returns the faults that are known to have been active for a whole period. present has those that are
-// active now.
+// active now. The oldest fault comes first, so of two link settings with the same name, the later one counts.
 func (h *faultHistory) activeDuring(p period, present []record.Fault) []record.Fault {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -48,10 +49,12 @@ func (h *faultHistory) activeDuring(p period, present []record.Fault) []record.F
 	faults := slices.Clone(present)
 	for _, f := range h.seen {
 		isListed := slices.ContainsFunc(present, func(other record.Fault) bool { return isSameFault(f.Fault, other) })
-		if f.lastSeenNS >= p.endNS && !isListed && !f.IsLinkSetting() {
+		if f.lastSeenNS >= p.endNS && !isListed {
 			faults = append(faults, f.Fault)
 		}
 	}
+
+	slices.SortStableFunc(faults, func(a, b record.Fault) int { return cmp.Compare(a.SinceNS, b.SinceNS) })
 	return slices.DeleteFunc(faults, func(f record.Fault) bool { return f.SinceNS > p.startNS })
 }
 

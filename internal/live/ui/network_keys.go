@@ -231,6 +231,9 @@ func addValueChanges(r *recording.Recording, held recording.HeldValues, events [
 		startNS -= 1000 * flightMicros
 	}
 
+	type holder struct{ node, message int }
+	heldSince := make(map[holder]int64) // in µs; 0 for a value that the node had before
+	var packets []valuePacket
 	for _, e := range events {
 		node, from := slices.Index(r.IDs, e.Node), slices.Index(r.IDs, e.From)
 		if node < 0 {
@@ -259,9 +262,23 @@ func addValueChanges(r *recording.Recording, held recording.HeldValues, events [
 			m.Origin = noNode // the write has not been observed
 		}
 
-		if from >= 0 {
-			r.Packets.Add(from, node, max(at-flightMicros, 0), at, recording.FirstCopy, message)
+		heldSince[holder{node, message}] = at
+		if from >= 0 { // a link may be faster than the longest latency, so the sender's own time counts too
+			start := max(at-flightMicros, heldSince[holder{from, message}])
+			packets = append(packets, valuePacket{from: from, to: node, start: start, end: at, message: message})
 		}
 	}
+
+	slices.SortStableFunc(packets, func(a, b valuePacket) int { return cmp.Compare(a.start, b.start) })
+	for _, p := range packets {
+		r.Packets.Add(p.from, p.to, p.start, p.end, recording.FirstCopy, p.message)
+	}
 	return changed
+}
+
+// A valuePacket has brought a value to a node. Its fields are as in recording.Packets.
+type valuePacket struct {
+	from, to   int
+	start, end int64
+	message    int
 }

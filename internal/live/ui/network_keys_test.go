@@ -81,6 +81,20 @@ func TestOnlyANewWriteHasAnOrigin(t *testing.T) {
 	})
 }
 
+func TestAValueLeavesANodeAfterItHasArrivedThere(t *testing.T) {
+	change := func(ms time.Duration, node, from int) observe.Event {
+		at := int64(ms * time.Millisecond)
+		return observe.Event{Event: wire.Event{Node: node, From: from, Key: "k", Value: "v", TimeNS: at}}
+	}
+	events := []observe.Event{change(0, 1, 0), change(40, 2, 1), change(45, 3, 2), change(48, 4, 1)}
+
+	r := recording.Recording{IDs: []int{1, 2, 3, 4}}
+	const longestLatency = 50 * time.Millisecond
+	addValueChanges(&r, make(recording.HeldValues), events, longestLatency)
+	assert.Equal(t, []int{1, 3, 2}, r.Packets.To)
+	assert.Equal(t, []int64{0, 0, 40_000}, r.Packets.Start)
+}
+
 func TestAWriteIsShownAlthoughItsValueWasReadFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var l liveKeys

@@ -36,7 +36,11 @@ type witnesses struct {
 // during returns the network as it was in a period. It leaves out the faults that began or ended in the period.
 func (now presentNetwork) during(shown period, w witnesses) pastNetwork {
 	p := pastNetwork{record: now.record, fates: make(map[int]string)}
-	p.record.Faults = now.history.activeDuring(shown, now.record.Faults)
+	known := slices.Clone(now.record.Faults)
+	for _, covered := range now.record.Covered { // the setting that covers it may have begun after the period
+		known = append(known, covered.Fault)
+	}
+	p.record.Faults = now.history.activeDuring(shown, known)
 
 	for _, node := range withRemovedNodes(now.nodes, w.onPaths) {
 		isOnPath := slices.Contains(w.onPaths, node.ID)

@@ -5,6 +5,7 @@ import (
 	"math"
 	"net/http"
 	"slices"
+	"time"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -41,7 +42,7 @@ func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64)
 
 	r := replay{Recording: past.recording()}
 	setTopic(&r.Recording, messages[0].Topic, rec)
-	addTraced(&r.Recording, messages, startNS, rec.LongestLatency())
+	addTraced(&r.Recording, messages, startNS, latencyFor(past.record, messages, startNS))
 	if len(r.Removed) > 0 {
 		r.AddNotes("a dashed node reports no copies, so the figures leave it out, and its times are estimates")
 	}
@@ -55,6 +56,15 @@ func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64)
 		})
 	}
 	return r
+}
+
+// latencyFor returns the argument of addTraced for a replay that starts at a time, in Unix ns.
+func latencyFor(past record.Network, messages []observe.Traced, startNS int64) time.Duration {
+	isCatchUp := slices.ContainsFunc(messages, func(m observe.Traced) bool { return m.AcceptedNS < startNS })
+	if isCatchUp || past.DelaysCopies() {
+		return past.LongestLatency()
+	}
+	return forwardsAtOnce
 }
 
 // witnessesOf returns the nodes that have taken part in spreading some messages.

@@ -71,6 +71,29 @@ func TestAFaultIsKnownUntilItWasLastSeen(t *testing.T) {
 	assert.Empty(t, history.activeDuring(period{15, 41}, nil))
 }
 
+func TestAReplayUsesTheLatencyOfItsTime(t *testing.T) {
+	const started, injected, healed = 10, 20, 30
+	latency := func(text string, sinceNS int64) record.Fault {
+		return record.Fault{Name: "latency", Text: "latency " + text, SinceNS: sinceNS}
+	}
+	first, second := latency("10ms", started), latency("200ms", injected)
+	latencyAt := func(ns int64, rec record.Network, history *faultHistory) time.Duration {
+		rec.Protocol = "rumor" // its copies wait for a cycle
+		past := presentNetwork{record: rec, history: history}.during(period{ns, ns}, witnesses{})
+		return latencyFor(past.record, nil, ns)
+	}
+
+	covering := record.Network{Faults: []record.Fault{second}, Covered: []record.CoveredSetting{{Fault: first}}}
+	assert.Equal(t, 10*time.Millisecond, latencyAt(injected-1, covering, new(faultHistory)))
+	assert.Equal(t, 200*time.Millisecond, latencyAt(injected+1, covering, new(faultHistory)))
+
+	history := new(faultHistory)
+	history.add(covering.Faults, healed)
+	afterHeal := record.Network{Faults: []record.Fault{first}}
+	assert.Equal(t, 200*time.Millisecond, latencyAt(healed-1, afterHeal, history))
+	assert.Equal(t, 10*time.Millisecond, latencyAt(healed+1, afterHeal, history))
+}
+
 func TestANewMessageIsReplayedWithoutACatchUpBeforeIt(t *testing.T) {
 	const start = int64(time.Hour)
 	old := observe.Traced{Text: "old", AcceptedNS: start - int64(5*time.Second)}
