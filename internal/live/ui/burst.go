@@ -8,6 +8,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
+	"gossip/internal/model/filler"
 )
 
 // maxTraced is how many messages of a burst, or keys of the shared state, are shown. The user could not tell more of
@@ -41,6 +42,10 @@ func (b *burst) add(events []observe.Event) error {
 		if e.ID == "" {
 			continue // the event is not a delivery
 		}
+		b.slowest = max(b.slowest, e.SinceAccepted)
+		if text, _, _ := gossip.ParseID(e.ID); filler.IsBench(text) {
+			continue // the charts show a load, and it gets no replay
+		}
 
 		if len(b.latest) == 0 { // the delivery begins a burst
 			b.start = math.MaxInt64
@@ -50,7 +55,6 @@ func (b *burst) add(events []observe.Event) error {
 		// millisecond before that delivery, so that the page can show its packet arriving.
 		b.start = min(b.start, e.TimeNS-int64(time.Millisecond))
 		b.lastReport = time.Now()
-		b.slowest = max(b.slowest, e.SinceAccepted)
 
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
 		if i < 0 {

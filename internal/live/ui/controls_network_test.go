@@ -89,29 +89,27 @@ func startInThePage(p tab) {
 
 	p.click("#start-network")
 	expectText(p, "#nodes", "5 nodes running")
-	expectText(p, "#network-about", "Protocol hybrid, membership sampling.")
+	expectText(p, "#network-about", "Protocol hybrid, membership sampling, latency 10ms.")
 }
 
-// keepLatencyOfStart checks that only its own button clears the latency that the network was started with.
+// keepLatencyOfStart checks that the latency of the start is shown as a setting, and that no button heals it.
 func keepLatencyOfStart(p tab) {
-	expectText(p, "#in-force .from-start small", "set at the start")
+	expectFaults(p)
 	p.expect("%s.textContent.includes('--latency 10ms')", element("#last-command"))
 	p.press("z")
 	assert.Contains(p, p.text("#last-command"), "start-network", "there is no fault to undo")
 
 	gossipCommand(p, p.options, "fault", "cut 1 -> 2")
-	expectFaults(p, "latency 10ms", "cut 1 -> 2")
+	expectFaults(p, "cut 1 -> 2")
 	assert.False(p, value[bool](p, "heal.checkVisibility()"), "there is only one fault")
 
 	gossipCommand(p, p.options, "fault", "--latency", "20ms")
-	expectFaults(p, "latency 20ms", "cut 1 -> 2")
-	assert.Empty(p, shownTexts(p, "#in-force .from-start"))
+	expectFaults(p, "cut 1 -> 2", "latency 20ms")
+	expectText(p, "#network-about", "Protocol hybrid, membership sampling.")
 	p.click("#heal")
-	expectFaults(p, "latency 10ms")
-	expectCommand(p, "#last-command", "heal all")
-
-	p.click("#in-force button")
 	expectFaults(p)
+	expectCommand(p, "#last-command", "heal all")
+	expectText(p, "#network-about", "Protocol hybrid, membership sampling, latency 10ms.")
 }
 
 func stopInThePage(p tab) {
@@ -311,7 +309,6 @@ func startLoad(p tab) {
 	p.fill("#load input", "0.1")
 	p.click("#toggle-load")
 	p.expect("said.textContent.startsWith('delivered') && %s.textContent === 'Start'", element("#toggle-load"))
-	p.expect("!gossip.sides[0].recording.hasKeys && gossip.sides[0].recording.messages.length === 1")
 
 	p.fill("#load input", "30")
 	p.click("#toggle-load")

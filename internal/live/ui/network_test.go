@@ -24,6 +24,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
+	"gossip/internal/model/filler"
 	"gossip/internal/test/testenv"
 	"gossip/internal/web"
 	"gossip/internal/web/recording"
@@ -233,6 +234,28 @@ func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 		assert.Zero(t, settled(0), "node 2 may still get it")
 		time.Sleep(2 * time.Second)
 		assert.Equal(t, 1, settled(0))
+	})
+}
+
+func TestALoadStartsNoReplay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var b burst
+		deliver := func(text string) {
+			e := wire.Event{Node: 1, ID: fmt.Sprintf("%s_%d", text, time.Now().UnixNano())}
+			require.NoError(t, b.add([]observe.Event{{Event: e, SinceAccepted: time.Second}}))
+			time.Sleep(time.Minute)
+		}
+
+		for _, size := range []int{filler.MinMarkedSize, 100} {
+			deliver(filler.BenchText("run", 1, size))
+			messages, _ := b.takeIfEnded(1, 0)
+			assert.Empty(t, messages)
+			assert.EqualValues(t, 1000, b.takeSlowest(), "the charts count the message")
+		}
+
+		deliver("bench press")
+		messages, _ := b.takeIfEnded(1, 0)
+		assert.Len(t, messages, 1)
 	})
 }
 

@@ -46,6 +46,7 @@ import { TraceTable } from './network_trace.js';
  * @property {string} fault in words
  * @property {number} [kind] absent for a setting of all links
  * @property {number[]} [nodes]
+ * @property {number} [run] present if a command has injected the fault into the running network
  */
 
 /**

@@ -1,12 +1,9 @@
 // @ts-check
 // Injecting faults into the running network, and healing those that are in force.
 import { element, find, fromHTML } from '../base/dom.js';
-import { onSubmit } from './network_panel.js';
+import { isFromStart, onSubmit } from './network_panel.js';
 
-/**
- * A Fault has a run if a command has injected it into the running network.
- * @typedef {import('./network.js').Fault & {run?: number}} Fault
- */
+/** @typedef {import('./network.js').Fault} Fault */
 
 const markup = `
   <div class="heading"><h2>Faults</h2><button id="heal" hidden>Heal all</button></div>
@@ -71,11 +68,9 @@ export class Faults {
 
     const list = find('in-force');
     const items = new Map([...list.querySelectorAll('li')].map((item) => [item.dataset.name, item]));
-    for (const fault of state.faults) {
+    for (const fault of this.#injected) {
       const item = items.get(fault.name) ?? list.appendChild(this.#itemOf(fault));
       item.querySelector('code').textContent = fault.fault;
-      item.querySelector('small').textContent = isFromStart(fault) ? 'set at the start' : '';
-      item.classList.toggle('from-start', isFromStart(fault));
       item.querySelector('button').ariaLabel = `Heal ${fault.fault}`;
       items.delete(fault.name);
     }
@@ -118,19 +113,10 @@ export class Faults {
    */
   #itemOf(fault) {
     const button = element('button', { name: 'heal', onclick: () => this.heal(fault) }, 'Heal');
-    const item = element('li', {}, element('code'), element('small'), button);
+    const item = element('li', {}, element('code'), button);
     item.dataset.name = fault.name;
     return item;
   }
-}
-
-/**
- * isFromStart is Fault.IsFromStart of the package record.
- * @param {Fault} fault
- * @returns {boolean} whether it is a link setting that the network was started with
- */
-function isFromStart({ kind, run }) {
-  return !kind && !run;
 }
 
 /**

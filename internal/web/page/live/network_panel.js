@@ -119,7 +119,9 @@ export class NetworkPanel {
     find('nodes').textContent = [`${amount(count('running'), 'node')} running`,
       ...others.map((condition) => `${count(condition)} ${condition}`)].join(', ');
     const peers = state.members ? `membership ${membership}` : `topology ${topology}`;
-    find('network-about').textContent = `Protocol ${protocol}${computes && ` (${computed[computes]})`}, ${peers}.`;
+    const links = state.faults.filter(isFromStart).map(({ fault }) => fault);
+    const settings = [`Protocol ${protocol}${computes && ` (${computed[computes]})`}`, peers, ...links];
+    find('network-about').textContent = `${settings.join(', ')}.`;
 
     ['send', 'history', 'load-fold'].forEach((id) => find(id).hidden = Boolean(computes));
     find('set-input').hidden = computes !== 'mean';
@@ -270,6 +272,15 @@ export class NetworkPanel {
       await this.page.ask('/network/stop').finally(() => this.commands.show(['stop-network'], ''));
     }
   }
+}
+
+/**
+ * isFromStart is Fault.IsFromStart of the package record.
+ * @param {import('./network.js').Fault} fault
+ * @returns {boolean} whether it is a link setting that the network was started with
+ */
+export function isFromStart({ kind, run }) {
+  return !kind && !run;
 }
 
 /**

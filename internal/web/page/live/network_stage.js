@@ -110,7 +110,7 @@ export class Stage {
 
   /**
    * add replays a new recording at once, in place of an older one. It does not interrupt a replay that the user has
-   * asked for; the new message or value then only appears in its list.
+   * asked for, or the charts of a load; the new message or value then only appears in its list.
    * @param {Data} data
    * @returns {Promise<void>}
    */
@@ -121,7 +121,7 @@ export class Stage {
     }
     const { player } = this.page;
     const isChosenPlaying = player.playing && this.#replayed && this.#replayed === this.#chosen;
-    if (isChosenPlaying) {
+    if (isChosenPlaying || this.#isBusy) {
       return;
     }
 
