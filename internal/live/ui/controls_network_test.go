@@ -317,6 +317,7 @@ func startLoad(p tab) {
 	p.click("#toggle-load")
 	expectText(p, "#said", "Interrupted")
 	hoverCharts(p, "#live")
+	assert.Equal(p, "Live", p.text("#tense-name"), "a load starts no replay")
 }
 
 func setInput(p tab) {
