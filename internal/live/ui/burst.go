@@ -123,9 +123,8 @@ func (b *burst) takeSlowest() int64 {
 // preferNew returns the messages of a burst without those that were sent before it, unless it has no others. A catch-up
 // and a new message would share a clock that suits neither. startNS is the start of the burst, in Unix ns.
 func preferNew(messages []observe.Traced, startNS int64) []observe.Traced {
-	isOld := func(m observe.Traced) bool {
-		return m.AcceptedNS < startNS-int64(observe.LongestPause(0, true)) // the origin reports a moment after it accepts
-	}
+	margin := observe.LongestPause(0, true) // the origin reports a moment after it accepts
+	isOld := func(m observe.Traced) bool { return m.AcceptedNS < startNS-int64(margin) }
 
 	fresh := slices.DeleteFunc(slices.Clone(messages), isOld)
 	if len(fresh) == 0 {
