@@ -13,10 +13,8 @@ import (
 	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/cluster/record"
 	"gossip/internal/model/flags"
 	"gossip/internal/study/render"
-	"gossip/topology"
 )
 
 type plotResult struct {
@@ -152,40 +150,4 @@ func runPlot(ctx context.Context, c *running.Command, opts plotOptions, file plo
 	c.Printf("Gossip network plotted to %s (%s, %s)\n", text.Printable(file.Path),
 		text.Amount(graph.Len(), "node"), text.Amount(graph.EdgeCount(), "edge"))
 	return nil
-}
-
-// withDeadNodes adds the dead nodes and their recorded links to the graph of the live nodes. It also returns their IDs.
-// With a membership, the record has only the first contacts of a node, so a dead node gets no links.
-func withDeadNodes(live *topology.Graph, rec record.Network) (all *topology.Graph, dead []int, err error) {
-	edges := edgesOf(live)
-	for _, id := range rec.IDs() {
-		if _, isLive := live.Index(id); isLive {
-			continue
-		}
-		dead = append(dead, id)
-		if rec.HasMembership() {
-			continue
-		}
-
-		for _, peer := range rec.PeerIDs(id) {
-			_, isPeerLive := live.Index(peer)
-			if isPeerLive || id < peer { // of two dead nodes, only the first adds their link
-				edges = append(edges, [2]int32{int32(id), int32(peer)})
-			}
-		}
-	}
-
-	all, err = topology.NewGraphWithIDs(rec.IDs(), edges)
-	if err != nil {
-		return nil, nil, problem.Wrap(err, "add the dead nodes to the plot")
-	}
-	return all, dead, nil
-}
-
-// edgesOf lists the edges of a graph by the IDs of their ends.
-func edgesOf(graph *topology.Graph) (edges [][2]int32) {
-	for a, b := range graph.Pairs() {
-		edges = append(edges, [2]int32{int32(a), int32(b)})
-	}
-	return edges
 }

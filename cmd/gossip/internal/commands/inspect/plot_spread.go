@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/live/observe"
@@ -104,36 +103,4 @@ func dashedText(t *observe.Traced, deliveries map[int]render.Delivery, page text
 		groups = append(groups, fmt.Sprintf("%s %s (%s)", noun, page.NodeList(nodes), reason))
 	}
 	return ". Dashed: " + strings.Join(groups, "; ")
-}
-
-// withRemovedNodes adds to a graph the other nodes that copies have visited, with the links that these copies crossed.
-func withRemovedNodes(graph *topology.Graph, transits []observe.Transit) (*topology.Graph, error) {
-	isRemoved := func(id int) bool {
-		_, isPresent := graph.Index(id)
-		return !isPresent
-	}
-
-	ids := slices.Collect(graph.IDs())
-	edges := edgesOf(graph)
-	isAdded := make(map[[2]int32]bool)
-	for _, c := range transits {
-		from, to := int(c.Path.Before()), int(c.Path.Last())
-		if isRemoved(to) {
-			ids = append(ids, to)
-		}
-
-		edge := [2]int32{int32(min(from, to)), int32(max(from, to))}
-		isFromClient := from == 0
-		if !isFromClient && (isRemoved(from) || isRemoved(to)) && !isAdded[edge] {
-			isAdded[edge] = true
-			edges = append(edges, edge)
-		}
-	}
-
-	slices.Sort(ids)
-	all, err := topology.NewGraphWithIDs(slices.Compact(ids), edges)
-	if err != nil {
-		return nil, problem.Wrap(err, "add the removed nodes to the plot")
-	}
-	return all, nil
 }
