@@ -153,9 +153,16 @@ func (l *lab) forgedRelays() {
 	assert.Zero(l, l.status(1).Traffic.RelaysSent)
 	assert.Contains(l, l.say(1, "/REPLACE:["+strings.Repeat(`{"id":2},`, 99_999)+"{}]"),
 		"too many peers (100000)")
+	accepted := 0
 	for ns := range 170 {
-		require.Empty(l, l.say(1, fmt.Sprintf(`/RELAY:1|["%s_%d", [2]]`, strings.Repeat("x", 512<<10), ns+1)))
+		reply := l.say(1, fmt.Sprintf(`/RELAY:1|["%s_%d", [2]]`, strings.Repeat("x", 512<<10), ns+1))
+		if reply == "" {
+			accepted++
+		} else {
+			require.Contains(l, reply, "node 1 is full")
+		}
 	}
+	assert.Equal(l, accepted, l.status(1).Messages, "each relay without an error is stored")
 	testenv.Until(l.T, func() error {
 		if full := strings.Count(l.do("list-nodes"), "(full)"); full < 3 {
 			return fmt.Errorf("%d nodes are full", full)
