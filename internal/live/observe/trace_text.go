@@ -41,7 +41,7 @@ func (t *Traced) WhyNoDelivery(node int) string {
 	case t.HasParts && isLive && !isSilent:
 		return "forwarded a part"
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
-		return "lost the message and received it again"
+		return "has only a later copy, as after a restart"
 	case isSilent:
 		return "not responding"
 	case isLive:

@@ -133,3 +133,15 @@ func randomSpread(rng *rand.Rand) Traced {
 	}
 	return traced
 }
+
+// The reports of node 2 are the same whether it was restarted, or a client has named it as the origin in a /RELAY. So
+// the reason must not claim that the node ever had the message.
+func TestANodeWithOnlyALaterCopyIsNotSaidToHaveLostTheMessage(t *testing.T) {
+	live := []Node{
+		{ID: 1, Arrivals: []Arrival{arrivalAt(10, 2, 1)}},
+		{ID: 2, Arrivals: []Arrival{arrivalAt(30, 2, 1, 3, 2)}},
+		{ID: 3, Arrivals: []Arrival{arrivalAt(20, 2, 1, 3)}},
+	}
+	traced := Traced{Live: live, Summary: Summarize(2, live)}
+	assert.Equal(t, "has only a later copy, as after a restart", traced.WhyNoDelivery(2))
+}
