@@ -120,6 +120,30 @@ func TestPDFEdgesAreTransparentAndNodesAreNot(t *testing.T) {
 	assert.Equal(t, 1.0, seen[1])
 }
 
+func TestPDFDashesOnlyTheOutlinesOfDashedNodes(t *testing.T) {
+	inferred := along(3)
+	inferred[2] = Delivery{Path: []int{1, 2}, IsInferred: true}
+	for name, test := range map[string]struct {
+		opts Options
+		want []bool // whether each node's outline is dashed
+	}{
+		"after dashed links":  {Options{Hollow: []int{2}}, []bool{false, false, false}},
+		"after a dashed node": {Options{Deliveries: inferred}, []bool{false, true, false}},
+	} {
+		var outlines []bool
+		isDashed := false
+		for _, o := range operations(openPDF(t, bytesOf(t, path(t, 3), PDF, test.opts))) {
+			switch o.name {
+			case "d":
+				isDashed = o.operands[0].Len() > 0
+			case "B":
+				outlines = append(outlines, isDashed)
+			}
+		}
+		assert.Equal(t, test.want, outlines, name)
+	}
+}
+
 func TestPDFShowsItsText(t *testing.T) {
 	r := openPDF(t, bytesOf(t, path(t, 3), PDF, Options{Title: `café (ü) \ Ωж`}))
 	assert.Equal(t, []string{`café (ü) \ Ωж`, "3 nodes, 2 edges", "1", "2", "3"}, texts(t, r))
