@@ -13,20 +13,20 @@ import (
 
 // An earlierNetwork is what a new network finds in the directory of its name.
 type earlierNetwork struct {
-	network     *Network // nil if there is none
-	mayHoldData bool     // it is durable, and its journals are not known to be empty
+	network     *Network // nil if no earlier network has the name
+	mayHoldData bool     // the network is durable, and its journals may have messages or keys
 	keptFiles   []string // the files that stay in the directory until the new network runs
 }
 
-// beginReplacing removes the files of an earlier network of the same name. If that was durable, the files for resuming
-// it stay until commitReplacing.
+// beginReplacing removes the files of an earlier network of the same name. If that network was durable, the files for
+// resuming it stay until commitReplacing.
 func (n *Network) beginReplacing(ctx context.Context) (earlierNetwork, error) {
 	network, err := n.stateDir.read(n.record.Network)
 	wasDurable := err == nil && network.record.Durable
 	earlier := earlierNetwork{
 		network:     network,
 		mayHoldData: wasDurable && network.dataStatus(ctx) != record.DataNone,
-		keptFiles:   []string{statedir.KeyFile, statedir.HostsFile}, // these belong to the new network already
+		keptFiles:   []string{statedir.KeyFile, statedir.HostsFile}, // both files belong to the new network
 	}
 	if earlier.mayHoldData {
 		if err := n.dir.PrepareSetAside(&network.record); err != nil {

@@ -38,7 +38,7 @@ func byArrival(a, b Transit) int {
 }
 
 // maxClockError is how much earlier than its cause a copy may seem to arrive, because each node has its own clock.
-// After a longer time, the reported cause is another copy with the same path, which a restarted node has fetched.
+// A reported cause that is later still counts as another copy with the same path, as a restarted node fetches one.
 const maxClockError = 100 * time.Millisecond
 
 // A transitBuilder finds the cause of each reported copy.

@@ -86,7 +86,8 @@ type arrivedCopy struct {
 	message    int  // the index in Recording.Messages
 	isEarlier  bool // the copy arrived before time 0 of the recording
 
-	// isSuperseded says that an earlier process got this first copy. The recording has the delivery at the present one.
+	// isSuperseded marks an inferred first copy at a node that reports a later delivery, as after a restart. The
+	// recording has only the reported delivery, so that the node counts once.
 	isSuperseded bool
 }
 

@@ -27,7 +27,7 @@ func lastHopOf(deliveries map[int]Delivery) (last int) {
 func (s *scene) showSpread(in input) {
 	s.edgeOpacity /= 2 // the ordinary edges fade, so that the colored edges stand out
 
-	// colorLink draws the link by which a path reaches a hop over the ordinary edge, unless it has a color already.
+	// colorLink adds a colored edge from path[hop-1] to path[hop], unless that link has one already.
 	isColored := make(map[[2]int]bool)
 	colorLink := func(path []int, hop int) {
 		from, hasFrom := in.graph.Index(path[hop-1])
