@@ -58,7 +58,7 @@ func partOf(m measure.Metric) part {
 	return (*simulation).setCounts
 }
 
-// setMetrics fills in the result at the end of the run.
+// setMetrics fills in the result at the end of the run, and changes nothing else.
 func (s *simulation) setMetrics(r *measure.Result) {
 	r.Seed = s.cfg.Seed
 	r.Live = s.faults.live
@@ -67,15 +67,18 @@ func (s *simulation) setMetrics(r *measure.Result) {
 	for _, set := range allParts() {
 		set(s, r)
 	}
+	s.setDelayCurve(r)
+}
 
-	s.sampler.finish(r)
+// setCurves ends the curves over time, and adds them to the result r. latest has the metrics as they are now.
+func (s *simulation) setCurves(r, latest *measure.Result) {
+	s.sampler.finish(r, latest)
 	if s.learning.on {
 		r.SetEarlyTestError(s.cfg.Protocol.RoundLength(), s.timeUnit())
 	}
 	if s.members.on && s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetListings(r, time.Duration(s.now), s.timeUnit())
 	}
-	s.setDelayCurve(r)
 }
 
 // setCounts sets the metrics that count packets, bytes and events.

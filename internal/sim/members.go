@@ -22,6 +22,9 @@ type members struct {
 	detection detection.Meter
 	nextCheck int64 // when to check next whether the run is over, in ns
 
+	isObserving   bool // the run lasts for Config.ObservationTime after its last delivery or fault
+	hasEndedEarly bool // the run has ended before that time, because it had nothing to wait for
+
 	guard *memberGuard // nil unless the membership is a user's
 
 	failedProbes int // the number of failed probes of members in Config.Among
@@ -49,6 +52,7 @@ func newMembers(cfg runspec.Config) members {
 		on:            true,
 		detection:     detection.NewMeter(cfg),
 		nextCheck:     int64(cfg.Protocol.Period()),
+		isObserving:   cfg.ObservesMembership && !cfg.ObservesAfterEnd(),
 		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(forever), impairs),
 		canRecover:    canRecover,
 	}
@@ -162,7 +166,7 @@ func (s *simulation) observeView(i uint32) {
 
 // membersAreDone does the work of isOver if the nodes have a membership. Such nodes never rest, so it checks once per
 // period whether the run can end. Without Config.Until, the run ends as soon as the messages have spread and the
-// membership has recovered, unless it is to observe the membership.
+// membership has recovered, unless it is observing the membership.
 func (s *simulation) membersAreDone() bool {
 	if s.now < s.members.nextCheck {
 		return false
@@ -186,7 +190,8 @@ func (s *simulation) membersAreDone() bool {
 	if !hasSpread && s.uplinks.waitingCopies > 0 {
 		return false // a slow upload may take longer than the timeout below
 	}
-	if hasSpread && !s.cfg.ObservesMembership && s.hasRecovered() {
+	if hasSpread && !s.members.isObserving && s.hasRecovered() {
+		s.members.hasEndedEarly = true
 		return true
 	}
 

@@ -30,6 +30,8 @@ type rounds struct {
 	phase  phase
 	round  int64 // the number of the current round, from 0
 
+	hasBegun bool // round 0 has begun
+
 	nextRound blocks[packetInFlight] // packets that arrive in the next round
 	heldOver  blocks[packetInFlight] // the packets that the previous round put into nextRound
 	control   blocks[packetInFlight] // control packets that arrive in this round
@@ -159,6 +161,10 @@ func (r *rounds) runUntilEnd(ctx context.Context) (trace.End, error) {
 	s := r.sim
 	finalRound := r.finalRound()
 	for {
+		if err := r.beginRound(); err != nil {
+			return "", err
+		}
+
 		s.tally.countPostponed()
 		s.tally.separatesRounds = r.round >= finalRound || s.now >= s.sampler.next
 		r.runRound()
@@ -177,14 +183,24 @@ func (r *rounds) runUntilEnd(ctx context.Context) (trace.End, error) {
 		case r.round >= finalRound:
 			return trace.Expired, nil
 		}
-
-		if err := s.sampler.sampleIfDue(); err != nil {
-			return "", err
-		}
-		s.noteProgress()
-		r.round++
-		s.now = r.round * r.length
 	}
+}
+
+// beginRound takes the sample of the previous round, and moves the clock to the next one.
+func (r *rounds) beginRound() error {
+	if !r.hasBegun {
+		r.hasBegun = true
+		return nil
+	}
+
+	s := r.sim
+	if err := s.sampler.sampleIfDue(); err != nil {
+		return err
+	}
+	s.noteProgress()
+	r.round++
+	s.now = r.round * r.length
+	return nil
 }
 
 // isOver reports whether nothing can change after this round.

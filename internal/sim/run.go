@@ -58,8 +58,28 @@ func (s *simulation) run(ctx context.Context, cfg runspec.Config) (measure.Resul
 		return measure.Result{}, err
 	}
 
+	r, err := s.runToEnd(ctx)
+	if err != nil {
+		return r, err
+	}
+
+	latest := r
+	if s.members.hasEndedEarly && cfg.ObservesAfterEnd() {
+		s.members.isObserving = true
+		if latest, err = s.runToEnd(ctx); err != nil {
+			return latest, err
+		}
+		r.TakeObservation(&latest)
+	}
+
+	s.setCurves(&r, &latest)
+	return r, nil
+}
+
+// runToEnd handles events until the run ends, and returns the metrics at that time. The run can go on afterwards.
+func (s *simulation) runToEnd(ctx context.Context) (measure.Result, error) {
 	run := s.runQueue
-	if cfg.Rounds.Synchronous {
+	if s.cfg.Rounds.Synchronous {
 		run = s.rounds.run
 	}
 	end, err := run(ctx)
@@ -68,11 +88,14 @@ func (s *simulation) run(ctx context.Context, cfg runspec.Config) (measure.Resul
 		return measure.Result{}, err
 	}
 
-	r := measure.Result{End: end, IdleFaults: s.faults.watch.Idle(cfg.Faults)}
+	r := measure.Result{End: end, IdleFaults: s.faults.watch.Idle(s.cfg.Faults)}
+	random := *s.nodeRandom
 	if err := s.observers.measureTwice(&r); err != nil {
 		return measure.Result{}, err
 	}
 	s.setMetrics(&r)
+	*s.nodeRandom = random // a user's protocol may draw random numbers to measure a node
+
 	if ctx.Err() != nil { // the metrics of the graph may be missing or wrong
 		return measure.Result{}, ctx.Err()
 	}

@@ -130,11 +130,11 @@ func (p *sampler) endWarmup() {
 	}
 }
 
-// finish ends the curves, and adds them to the result. r has the metrics at the end of the run.
-func (p *sampler) finish(r *measure.Result) {
+// finish ends the curves, and adds them to the result r. latest has the metrics as they are now.
+func (p *sampler) finish(r, latest *measure.Result) {
 	if len(p.Curves) > 0 {
-		p.record(r)
-		p.Finish(r, r.Time, p.sim.isAtRest())
+		p.record(latest)
+		p.Finish(r, latest.Time, p.sim.isAtRest())
 	}
 }
 

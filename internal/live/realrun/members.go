@@ -73,6 +73,23 @@ func (p *processes) awaitDetection(ctx context.Context, r *measure.Result) error
 	return ctx.Err()
 }
 
+// observeAfterEnd measures the messages when the run would end without observation, and the membership after it.
+func (p *processes) observeAfterEnd(ctx context.Context, real *outcome) (err error) {
+	if err := p.waitUntilAllKnow(ctx); err != nil {
+		return err
+	}
+	if err := p.setCosts(ctx, real); err != nil {
+		return err
+	}
+
+	if _, paused := outagesAfter(p.Faults); len(paused) == 0 { // tracing would resume a paused node
+		if real.messages, err = p.traceAll(ctx, real.accepted); err != nil {
+			return err
+		}
+	}
+	return p.awaitDetection(ctx, &real.Result)
+}
+
 // waitUntilAllKnow waits until all responding nodes have declared the crashed nodes dead, or until the timeout. If the
 // other faults have ended, it also waits until the pool has recovered from them.
 func (p *processes) waitUntilAllKnow(ctx context.Context) error {

@@ -288,10 +288,11 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 		return nil
 	}
 
-	// traceAll resumes paused nodes, so it must come after collectNodeValues.
-	real.messages, err = p.traceAll(ctx, real.accepted)
-	if err != nil {
-		return err
+	// traceAll resumes paused nodes, so it must come after collectNodeValues. observeAfterEnd may have called it.
+	if real.messages == nil {
+		if real.messages, err = p.traceAll(ctx, real.accepted); err != nil {
+			return err
+		}
 	}
 
 	p.setSpread(real)

@@ -55,17 +55,27 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 		}
 	}
 
+	if p.members != nil && p.ObservesAfterEnd() {
+		err = p.observeAfterEnd(ctx, &real)
+		return real, err
+	}
 	if p.members != nil {
 		if err := p.awaitDetection(ctx, &real.Result); err != nil {
 			return real, err
 		}
 	}
 
+	err = p.setCosts(ctx, &real)
+	return real, err
+}
+
+// setCosts sets the metrics of the packets that the nodes have sent.
+func (p *processes) setCosts(ctx context.Context, real *outcome) error {
 	reports, err := p.finalCounters(ctx)
 	sent := p.sentByAllProcesses(reports)
 	p.setTraffic(&real.Result, sent, len(real.accepted))
 	p.setSentBytes(&real.Result, sent)
-	return real, err
+	return err
 }
 
 // finalCounters returns the reports whose counters are the cost of the run. If the run has waited only to be sure that

@@ -44,6 +44,7 @@ type Metric struct {
 	IsLastInCSV    bool `json:"-"` // the columns of the metric follow all others, which so keep their positions
 
 	needsDetails      bool // the values of single nodes need a count of the packets of each node and message
+	isObservedTime    bool // the value says for how long the membership was observed
 	followsMembership bool // a membership changes the value from one of its periods to the next
 
 	// No row sets these fields. They describe the metrics of plug-ins, and statistics.
@@ -139,12 +140,12 @@ const (
 // IsIn reports whether the metric belongs to one of some families.
 func (m Metric) IsIn(families ...Family) bool { return slices.Contains(families, m.Family) }
 
-// NeedsObservation reports whether the metric counts the mistakes or the costs of a membership while a run lasts, and
-// so needs many of its periods. The idle costs do not, because they come from the warm-up.
+// NeedsObservation reports whether the metric is about the mistakes of a membership or the rate of its traffic, and so
+// needs many of its periods. The idle costs do not, because they come from the warm-up. The totals of its packets cover
+// the same time as all other totals.
 func (m Metric) NeedsObservation() bool {
-	isCostOfRun := m.Family == MemberCosts && m.OverTime != NoCurve
-	countsMistakes := m.IsIn(Suspicions, FalseDeaths, Incidents) && m.Unit != "time"
-	return isCostOfRun || countsMistakes
+	isRateOfCosts := m.Family == MemberCosts && m.OverTime == MeanRate
+	return isRateOfCosts || m.IsIn(Suspicions, FalseDeaths, Incidents) || m.isObservedTime
 }
 
 // HasRows reports whether the metric has a meaning for rows of a kind.

@@ -13,7 +13,7 @@ import (
 type Result struct {
 	Seed uint64
 	End  trace.End
-	Time float64 // when the run ended
+	Time float64 // when the run ended, including the observation of its membership
 	Live int     // live nodes at the end
 	Hops []int   // Hops[h] is the number of deliveries at hop h, over all messages
 
@@ -133,6 +133,23 @@ func (r *Result) CopyMetrics(wanted []Metric, from *Result) {
 	for _, m := range wanted {
 		r.Set(m.Name, from.ValueOrNaN(m.Name))
 	}
+}
+
+// TakeObservation replaces the metrics that need observation, and their details, with those of the same run at a later
+// time.
+func (r *Result) TakeObservation(later *Result) {
+	for i := range builtIn {
+		if builtIn[i].NeedsObservation() {
+			r.values[i] = later.values[i]
+			r.measured[i] = later.measured[i]
+		}
+	}
+
+	r.Time = later.Time
+	r.Flaps = later.Flaps
+	r.Deaths = later.Deaths
+	r.StillDead = later.StillDead
+	r.IdleFaults = later.IdleFaults
 }
 
 // Others returns the values of all metrics that are not built in, by name. The caller must not change the map.

@@ -86,7 +86,8 @@ var metricsOfMembers = [...]Metric{{
 	Name: "node_hours", Family: Members, Unit: "node-hours", Axis: "observed node-hours", Source: common,
 	Definition: "the hours for which the nodes were live, summed over all nodes; the divisor of false_positive_rate " +
 		"and false_alarm_rate",
-	Comparison: NotCompared,
+	Comparison:     NotCompared,
+	isObservedTime: true,
 }, {
 	Name: "member_load", Family: MemberCosts, Unit: "packets", Axis: "membership packets per node and period",
 	Source: swimPapers,

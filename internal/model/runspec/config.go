@@ -43,7 +43,7 @@ type Config struct {
 	// EndsAtPoolDeath ends the run soon after the metric pool_deaths has risen above 0.
 	EndsAtPoolDeath bool
 	// ObservesMembership keeps a run with a membership going for ObservationTime after its last fault and delivery,
-	// even if the nodes agree about all members. It has no effect if Until is set.
+	// even if the nodes agree about all members. It has no effect if Until is set. See also ObservesAfterEnd.
 	ObservesMembership bool
 
 	// CountChanged measures changed texts even if no fault changes a text. A sweep over the number of corrupt nodes

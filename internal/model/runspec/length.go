@@ -54,6 +54,14 @@ func (c Config) ObservationTime() time.Duration {
 	return ObservedPeriods * max(c.Protocol.Period(), c.Protocol.RoundLength(), time.Second)
 }
 
+// ObservesAfterEnd reports whether the observation of the membership follows the end of the run. It then counts only
+// for the metrics that need it, so that the costs of messages and writes do not depend on it. Without such work, the
+// observation is the run.
+func (c Config) ObservesAfterEnd() bool {
+	hasWork := len(c.Messages) > 0 || len(c.Writes) > 0
+	return c.ObservesMembership && c.Until == 0 && hasWork
+}
+
 // PlannedLength returns the minimum time for which the run is expected to last.
 func (c Config) PlannedLength() (length time.Duration) {
 	if c.Until > 0 && (c.Protocol.HasMembership() || !c.Protocol.Info().SpreadsMessages()) {

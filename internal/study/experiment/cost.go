@@ -186,7 +186,7 @@ func estimateDigests(s *scenario.Setup) time.Duration {
 
 // estimateMembership returns the memory and the time that a membership adds to a run. With a full view, each node
 // stores and forwards the news about every other node that a fault hits.
-func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
+func estimateMembership(p scenario.Point) (int64, time.Duration) {
 	const (
 		memoryPerMember  = 10_000
 		memoryPerNews    = 400
@@ -196,10 +196,11 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 		timePerNews   = 20 * time.Microsecond
 		usualPeriods  = 40 // the length of a run, to which --until is added
 	)
-	if !s.Protocol.HasMembership() {
+	if !p.HasMembership() {
 		return 0, 0
 	}
 
+	s := p.Setup
 	n := float64(s.Topology.N)
 	hasFullView := s.Protocol.Membership().FullView
 	newsPerNode := 0.0
@@ -207,7 +208,7 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 		newsPerNode = nodesHitByFaults(s)
 	}
 	periods := float64(usualPeriods + s.Until/s.Protocol.Period())
-	if s.ObservesMembership && s.Until == 0 {
+	if p.IsObservedByDefault() && s.Until == 0 { // the number of runs must not depend on the metrics
 		periods = runspec.ObservedPeriods
 	}
 	runTime := n * (periods*float64(timePerPeriod) + newsPerNode*float64(timePerNews))

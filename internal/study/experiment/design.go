@@ -58,7 +58,7 @@ func (d *Design) estimate(p scenario.Point) (int64, time.Duration) {
 		edges = min(edges, maxLinksPerNode*float64(s.Topology.N))
 	}
 
-	memory, runTime := estimateMembership(s)
+	memory, runTime := estimateMembership(p)
 	memory += estimateMemory(s, s.Topology.N, edges)
 	memory += estimateRequest(s)
 	runTime += estimateTime(s.Protocol, s.Topology.N, edges, s.Load.Count, s.Load.Relays)

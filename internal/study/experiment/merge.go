@@ -57,6 +57,10 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 	}
 
 	d.Version = parts[0].Version
+	if d.Scenario.Runs == 0 { // the default of an earlier release may differ
+		d.Runs = max(countRuns(parts)/len(d.Points), 1)
+	}
+
 	made = make([]*Run, len(d.Points)*d.Runs)
 	for _, p := range parts {
 		if err := p.placeRuns(made, d); err != nil {
@@ -67,6 +71,13 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 		return nil, nil, err
 	}
 	return d, made, nil
+}
+
+func countRuns(parts []*Part) (count int) {
+	for _, p := range parts {
+		count += len(p.Runs)
+	}
+	return count
 }
 
 // canRestore reports whether the settings of a part are valid without any flag that chooses how results are shown.

@@ -44,6 +44,9 @@ func checkRequests(parts []*Part, d *Design) error {
 		if err := p.checkRows(d); err != nil {
 			return err
 		}
+		if err := p.checkObservation(d); err != nil {
+			return err
+		}
 
 		lacking := p.unmeasured(d)
 		if len(lacking) > 0 && !d.Scenario.ShowsAll {
@@ -99,6 +102,23 @@ func (p *Part) checkRows(d *Design) error {
 	if per == measure.PerTime && d.AnyPoint(p.hasOtherTick) {
 		return problem.Usagef("%s was sampled at the times that suit %s, and not at those for these metrics", p.path,
 			text.And(p.Request.Metrics)).WithHint("omit --metrics and --metric; or " + hint)
+	}
+	return nil
+}
+
+// checkObservation refuses a part whose metrics of the membership cover another time than those of the design. The
+// other metrics do not depend on that time.
+func (p *Part) checkObservation(d *Design) error {
+	for _, r := range p.Runs {
+		setup := d.Points[r.Index/d.Runs].Setup
+		switch {
+		case r.IsObserved == setup.ObservesMembership:
+		case p.Version != version.Source(): // the report then finds from end_time whether the runs were too short
+			setup.ObservesMembership = false
+		case d.ShowsObservation():
+			return problem.Usagef("%s has observed the membership for another time than these results need", p.path).
+				WithHint("name only other metrics in --metrics, or run that shard again with the metrics to merge")
+		}
 	}
 	return nil
 }

@@ -76,6 +76,7 @@ type partRun struct {
 
 	IdleFaults map[int]fault.Idleness `json:"idle_faults,omitempty"`
 	MissesHubs bool                   `json:"misses_hubs,omitempty"`
+	IsObserved bool                   `json:"observed,omitempty"` // Setup.ObservesMembership; earlier releases omit it
 
 	Series measure.Series `json:"series,omitempty"`
 	Rows   measure.Rows   `json:"rows,omitempty"`
@@ -130,6 +131,7 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 
 			IdleFaults: run.IdleFaults,
 			MissesHubs: run.MissesHubs,
+			IsObserved: d.Points[i/d.Runs].Setup.ObservesMembership,
 
 			Deaths:    run.Deaths,
 			StillDead: run.StillDead,

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -62,4 +64,57 @@ func TestMergeFindsTheFaultsThatAreAlwaysIdle(t *testing.T) {
 	made := make([]*Run, 1)
 	require.NoError(t, p.placeRuns(made, d))
 	assert.Equal(t, map[int]fault.Idleness{0: fault.NoMembership}, made[0].IdleFaults)
+}
+
+// writePart runs one of two shards with some flags, and returns the path of its part. change may be nil.
+func writePart(t *testing.T, number int, flags string, change func(*Part)) string {
+	t.Helper()
+	d, err := ParseDesign(strings.Fields(flags)...)
+	require.NoError(t, err)
+	p, err := d.RunShard(t.Context(), Shard{number, 2}, nil)
+	require.NoError(t, err)
+	if change != nil {
+		change(p)
+		p.Checksum = p.checksum()
+	}
+
+	text, err := json.Marshal(p)
+	require.NoError(t, err)
+	path := filepath.Join(t.TempDir(), "part.json")
+	require.NoError(t, os.WriteFile(path, text, 0o600))
+	return path
+}
+
+func TestShardsMayHaveDifferentMetrics(t *testing.T) {
+	const flags = "-n 8 --protocol antientropy --membership swim --runs 2 --seed 1 --metrics messages"
+	short := writePart(t, 1, flags, nil)
+	observed := writePart(t, 2, flags+",member_bandwidth", nil)
+
+	whole, err := ParseDesign(strings.Fields(flags)...)
+	require.NoError(t, err)
+	want, err := whole.MakeRuns(t.Context(), nil)
+	require.NoError(t, err)
+
+	_, merged, err := Merge(scenario.Simulation(), []string{short, observed})
+	require.NoError(t, err)
+	for i, run := range merged {
+		assert.Equal(t, want[i].ValueOrNaN("messages"), run.ValueOrNaN("messages"))
+	}
+
+	asksForMore := scenario.Simulation()
+	require.NoError(t, asksForMore.FlagSet.Set("metrics", "member_bandwidth"))
+	_, _, err = Merge(asksForMore, []string{short, observed})
+	assert.ErrorContains(t, err, short+" has observed the membership for another time")
+}
+
+func TestMergeTakesTheDefaultNumberOfRunsFromTheParts(t *testing.T) {
+	dropRuns := func(p *Part) {
+		p.Settings = slices.DeleteFunc(p.Settings, func(s string) bool { return s == "runs=6" })
+	}
+	const flags = "-n 8 --seed 1 --runs 6"
+	paths := []string{writePart(t, 1, flags, dropRuns), writePart(t, 2, flags, dropRuns)}
+
+	d, _, err := Merge(scenario.Simulation(), paths)
+	require.NoError(t, err)
+	assert.Equal(t, 6, d.Runs)
 }

@@ -57,11 +57,6 @@ func (r *Report) allCaveats() []caveat {
 		metrics: measure.Metric.NeedsObservation,
 		applies: func(p Summary, _ string) bool { return p.isTooShortForMembership() },
 	}, {
-		text:    "the runs went on to measure the membership, and the protocol's cycles meanwhile count in METRICS",
-		hint:    "name only metrics of messages in --metrics",
-		metrics: inFamilies(measure.Packets),
-		applies: func(p Summary, _ string) bool { return p.countsIdleCycles() },
-	}, {
 		text:       "times count only the nodes reached, and some runs had a coverage below 95%",
 		metrics:    inFamilies(measure.DeliveryTimes),
 		applies:    func(p Summary, _ string) bool { return p.missesNodes() },

@@ -2,6 +2,7 @@ package report
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -13,13 +14,15 @@ func TestOnlyAQuestionAboutTheMembershipMakesARunLonger(t *testing.T) {
 		flags, fault string
 		isLong       bool
 	}{
-		{swim + "--loss 0,10%", "", true},
+		{swim + "--loss 10%", "", true},
 		{swim, slow, true},
 		{swim + "--messages 0", "", true},
 		{swim + "--metrics member_bandwidth", "", true},
 		{swim + "--loss 10% --per time", "", true},
 		{swim + "--loss 10% --messages 0", "crash 3", true},
-		{"-n 10 --membership sampling --loss 10% --metrics all", "", true},
+		{swim + "--loss 10% --messages 0 --metrics detect_last", "crash 3", true},
+		{swim + "--metrics all", "", true},
+		{swim + "--metrics node_hours --synchronous --protocol push", "", true},
 
 		{swim, "", false},
 		{swim + "--loss 10% --metrics coverage,t_last", "", false},
@@ -31,10 +34,9 @@ func TestOnlyAQuestionAboutTheMembershipMakesARunLonger(t *testing.T) {
 		{swim + "--messages 0", slow + " for 2s", false},
 		{"-n 10 --membership sampling --loss 10%", "", false},
 	} {
-		for _, p := range reportOf(t, designOf(t, c.flags, c.fault)).Points {
-			length := p.Metrics["end_time"]
-			assert.Equal(t, c.isLong, length.Min >= 100, "%v: %v s", c, length.Min)
-			assert.Equal(t, c.isLong, length.Max >= 100, "%v: %v s", c, length.Max)
+		p := reportOf(t, designOf(t, c.flags, c.fault)).Points[0]
+		for _, run := range p.Runs {
+			assert.Equal(t, c.isLong, run.Time >= p.inUnits(100*time.Second), "%v: %v", c, run.Time)
 		}
 	}
 }
@@ -65,10 +67,13 @@ func TestARunThatIsTooShortDoesNotDenyADeath(t *testing.T) {
 	assert.Contains(t, out, "runs ended too soon")
 }
 
-func TestIdleCyclesOfAnObservedRunHaveANote(t *testing.T) {
-	const flags = "-n 8 --runs 1 --membership swim --protocol antientropy --loss 10% --metrics messages"
-	const note = "the runs went on to measure the membership"
+func TestObservingAMembershipAddsNoCopies(t *testing.T) {
+	t.Parallel()
+	r := reportOf(t, designOf(t, "--protocol push --param stop=never --membership swim --loss 1%"))
+	p := r.Points[0]
 
-	assert.Contains(t, notesOf(reportOf(t, designOf(t, flags+",false_positives"))), note)
-	assert.NotContains(t, notesOf(reportOf(t, designOf(t, flags))), note)
+	assert.Less(t, p.Metrics["traffic"].Max, 30.0)
+	assert.Less(t, p.Metrics["end_time"].Max, 2.0)
+	assert.Greater(t, p.Metrics["node_hours"].Min, 20*100/3600.0)
+	assert.NotContains(t, notesOf(r), "runs ended too soon")
 }

@@ -65,8 +65,8 @@ func (s *Summary) isTooShortForMembership() bool {
 	const minPeriods = 30 // a suspicion can take about this long to become a death
 
 	setup := s.Setup
-	hasIdleNote := s.OnlyRunsMembership() && len(setup.Faults) == 0 && !setup.ObservesMembership
-	if setup.Until > 0 || hasIdleNote || len(s.Runs) == 0 {
+	hasIdleNote := s.OnlyRunsMembership() && len(setup.Faults) == 0
+	if setup.Until > 0 || setup.ObservesMembership || hasIdleNote || len(s.Runs) == 0 {
 		return false
 	}
 
@@ -80,12 +80,5 @@ func (s *Summary) isTooShortForMembership() bool {
 	if length := s.Metrics["end_time"]; length != nil {
 		return length.Min < s.inUnits(minPeriods*setup.Protocol.Period())
 	}
-	return !setup.ObservesMembership // a real run does not measure its length
-}
-
-// countsIdleCycles reports whether the runs have messages, and last far longer than these need while the protocol keeps
-// sending.
-func (s *Summary) countsIdleCycles() bool {
-	setup := s.Setup
-	return setup.ObservesMembership && setup.Until == 0 && s.Publishes() && setup.Protocol.Endless()
+	return true // a real run does not measure its length
 }

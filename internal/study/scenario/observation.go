@@ -9,52 +9,54 @@ import (
 
 // This file decides which runs go on to observe their membership; see runspec.Config.ObservesMembership.
 
-// setObservation makes the runs observe their membership if the results need that. The choice applies to all points,
-// so that the row without loss in a sweep of the loss is as long as the others.
+// setObservation makes the runs observe their membership if the results need that.
 func (w *Sweep) setObservation() {
-	if !w.needsObservation() {
-		return
-	}
-
 	for _, p := range w.Points {
-		isMeasurable := p.Setup.Protocol.Membership().FullView || !w.isReal() // real nodes report no costs
-		p.Setup.ObservesMembership = p.HasMembership() && isMeasurable
+		p.Setup.ObservesMembership = p.canBeObserved() && w.needsObservation(p)
 	}
 }
 
-// needsObservation reports whether the results show a metric that a run which ends with its messages is too short for.
-func (w *Sweep) needsObservation() bool {
+// canBeObserved reports whether the runs have a membership, and may end before its mistakes have shown. A run waits
+// for the consequences of its faults anyway, unless these have no last one.
+func (p Point) canBeObserved() bool {
+	waitsForFaults := len(p.Setup.Faults) > 0 && !p.StaysImpaired()
+	return p.HasMembership() && p.spreads() && !waitsForFaults
+}
+
+// needsObservation reports whether the results of a point show a metric that needs observation, and are worth its time.
+// The answer must not depend on the other points.
+func (w *Sweep) needsObservation(p Point) bool {
 	s := w.Scenario
-	isImpaired := w.AnyPoint(Point.StaysImpaired)
-	hasFaults := len(s.FaultTexts()) > 0
-	if w.isComparison() || (hasFaults && !isImpaired) { // a run waits for the consequences of such faults anyway
-		return false
+	isNamed := w.namesObservation()
+	if w.isReal() { // real nodes report no costs, and their observation takes minutes
+		isOnlySubject := p.OnlyRunsMembership() && s.Metrics == nil
+		return p.Setup.Protocol.Membership().FullView && (isNamed || isOnlySubject)
 	}
 
-	hasOtherWork := func(p Point) bool { return p.HasMembership() && !p.OnlyRunsMembership() }
 	switch {
-	case slices.ContainsFunc(w.namedMetrics(), measure.Metric.NeedsObservation):
+	case isNamed, s.ShowsAll, p.OnlyRunsMembership():
 		return true
 	case s.Metrics != nil:
 		return false
-	case !w.AnyPoint(hasOtherWork):
-		return true
+	case s.HasRows():
+		return p.StaysImpaired() && slices.ContainsFunc(w.RowMetrics, measure.Metric.NeedsObservation)
 	}
-
-	// The runs have messages, and metrics of the membership come only as defaults. They are worth a longer simulation
-	// if the links stay impaired, but not the minutes that real processes would need.
-	return isImpaired && !w.isReal() && w.showsMembershipByDefault()
+	return p.IsObservedByDefault()
 }
 
-// showsMembershipByDefault reports whether the results of runs with messages have a metric that needs observation,
-// although no flag names it.
-func (w *Sweep) showsMembershipByDefault() bool {
-	if w.Scenario.HasRows() {
-		return slices.ContainsFunc(w.RowMetrics, measure.Metric.NeedsObservation)
-	}
+// namesObservation reports whether a flag names a metric that needs observation.
+func (w *Sweep) namesObservation() bool {
+	return slices.ContainsFunc(w.namedMetrics(), measure.Metric.NeedsObservation)
+}
 
-	hasFullView := func(p Point) bool { return p.Setup.Protocol.Membership().FullView }
-	return w.Scenario.ShowsAll || w.AnyPoint(hasFullView)
+// ShowsObservation reports whether the results can have a metric that needs observation.
+func (w *Sweep) ShowsObservation() bool { return w.Scenario.Metrics == nil || w.namesObservation() }
+
+// IsObservedByDefault reports whether simulated runs observe their membership if no flag chooses the results. They do
+// if it is their only work, and if a failure detector faces links that stay impaired.
+func (p Point) IsObservedByDefault() bool {
+	mayMakeMistakes := p.Setup.Protocol.Membership().FullView && p.StaysImpaired()
+	return p.canBeObserved() && (p.OnlyRunsMembership() || mayMakeMistakes)
 }
 
 // StaysImpaired reports whether some links of the point lose or delay packets until the end of a run.
