@@ -39,7 +39,8 @@ type Param struct {
 	Label  string // the label of the parameter's control in the web UI; the default is derived from the name
 
 	// ZeroWithoutQueues is for a feature of a protocol that only keeps queues short. It makes 0 the default in the
-	// commands simulate and run, unless --upload, --bandwidth or --processing-delay lets packets wait.
+	// commands simulate, run and compare, unless --upload, --bandwidth or --processing-delay can make the copies of the
+	// run wait longer than a cycle.
 	ZeroWithoutQueues bool
 }
 

@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -26,6 +27,8 @@ type Selection struct {
 // Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
 // it. Package catalog builds one from names.
 type Protocol struct {
+	selection Selection
+
 	info       ProtocolInfo
 	values     param.Values
 	setup      protocol.Setup
@@ -42,7 +45,8 @@ type Protocol struct {
 
 // NewProtocol parses the parameters of a selection. Parameters that are not given have their defaults.
 func NewProtocol(s Selection) (_ *Protocol, err error) {
-	p := &Protocol{info: s.Protocol, membership: s.Membership}
+	s.Params = maps.Clone(s.Params)
+	p := &Protocol{selection: s, info: s.Protocol, membership: s.Membership}
 	if p.membershipValues, err = s.Membership.parse(s.Params); err != nil {
 		return nil, err
 	}
@@ -96,6 +100,25 @@ func (p *Protocol) withFollowed(declared []param.Param, given map[string]string)
 	return all
 }
 
+// WithoutQueues returns the protocol for a run in which no packets wait: 0 is the default of its parameters with
+// ZeroWithoutQueues.
+func (p *Protocol) WithoutQueues() (*Protocol, error) {
+	params := make(map[string]string)
+	for _, declared := range p.info.Params {
+		if declared.ZeroWithoutQueues {
+			params[declared.Name] = "0"
+		}
+	}
+	if len(params) == 0 {
+		return p, nil
+	}
+
+	maps.Copy(params, p.selection.Params)
+	s := p.selection
+	s.Params = params
+	return NewProtocol(s)
+}
+
 // Info returns the description of the protocol.
 func (p *Protocol) Info() ProtocolInfo { return p.info }
 
@@ -121,7 +144,7 @@ func (p *Protocol) Setting(name string) string {
 }
 
 // IsLaterParam reports whether a parameter was added after the release of its protocol or membership. Results list such
-// a parameter only if it is given, because its column would move those that follow it.
+// a parameter in its place only if it is given, because its column would move those that follow it.
 func (p *Protocol) IsLaterParam(name string) bool {
 	isOfMembership := func(short string) bool { return p.membership.FullName(short) == name }
 	return slices.Contains(p.info.LaterParams, name) || slices.ContainsFunc(p.membership.LaterParams, isOfMembership)

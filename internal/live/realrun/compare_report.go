@@ -50,6 +50,7 @@ type Compared struct {
 	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
 
 	links       []param.Setting // the link settings, for the text output
+	queueParams []param.Setting // the parameters with ZeroWithoutQueues that are on, for the text output
 	published   int             // the number of messages in each run
 	unconverged error           // set if the real nodes did not compute the mean in time
 }
@@ -104,6 +105,11 @@ func newCompared(c *Comparison, real measure.Result, simulated, irregular map[st
 
 	if c.Protocol.Info().SpreadsMessages() {
 		r.published = c.Load.Count
+	}
+	for _, p := range c.Protocol.Params() {
+		if value := r.Params[p.Name]; p.ZeroWithoutQueues && value != "0" {
+			r.queueParams = append(r.queueParams, param.Setting{Name: p.Name, Value: value})
+		}
 	}
 
 	for metric, value := range real.Values {
@@ -232,6 +238,9 @@ func (r Compared) writeSettings(p text.Page) {
 	var details text.Details
 	details.Add("module", r.Module)
 	r.addLinkRows(&details, p)
+	for _, s := range r.queueParams {
+		details.Add(s.Name, s.Value)
+	}
 	if r.Byzantine != nil {
 		details.Add("Byzantine", text.Nodes(r.Byzantine)+", not counted")
 	}

@@ -208,6 +208,8 @@ func (r *Report) subtitle() string { return r.subtitleWith(r.design.TypedFaults(
 
 // subtitleWith is subtitle with a given list of faults.
 func (r *Report) subtitleWith(faults []string) string {
+	labelOf := func(s scenario.Setting) string { return paperSetting(r.design.Scenario, s.Name, s.Value) }
+
 	var parts []string
 	for _, s := range r.listedSettings() {
 		isGivenFlag := s.IsTopologyFlag() && r.design.Scenario.IsGiven(strings.ReplaceAll(s.Name, "_", "-"))
@@ -222,9 +224,10 @@ func (r *Report) subtitleWith(faults []string) string {
 		case s.Name == "data":
 			parts = append(parts, "data "+filepath.Base(s.Value.Text))
 		case r.belongsInSubtitle(s):
-			parts = append(parts, paperSetting(r.design.Scenario, s.Name, s.Value))
+			parts = append(parts, labelOf(s))
 		}
 	}
+	parts = append(parts, r.queueLabels(labelOf)...)
 
 	if len(faults) > 0 {
 		parts = append(parts, faultsText(faults))

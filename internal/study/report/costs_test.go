@@ -158,3 +158,23 @@ func TestALargeAggregationHasItsBandwidth(t *testing.T) {
 	r := reportOf(t, designOf(t, "-n 10002 --runs 1 --protocol pushsum --bandwidth 10 --until 300ms"))
 	assert.InDelta(t, 1, meansOf(r, "variance_factor")[0], 1e-9, "no packet arrives so soon")
 }
+
+func TestTheBackOffIsShownWhereItIsOn(t *testing.T) {
+	const flags = "-n 6 --runs 1 --size 100KB --metrics traffic "
+	for further, want := range map[string]string{
+		"--protocol rumor --upload 1MB":       "backoff 4, from",
+		"--protocol rumor --upload 10GB,1MB":  "backoff 4 at 1 of 2 points",
+		"--protocol flood,rumor --upload 1MB": "backoff 4 at 1 of 2 points",
+	} {
+		r := reportOf(t, designOf(t, flags+further))
+		assert.Contains(t, unwrapped(printed(t, r)), want, further)
+		assert.Contains(t, r.subtitle(), "backoff", further)
+
+		var csv strings.Builder
+		require.NoError(t, r.WriteCSV(&csv))
+		assert.Regexp(t, `(?s)^[^\n]*,backoff\n.*,4\n$`, csv.String(), "the new column is the last")
+	}
+
+	off := reportOf(t, designOf(t, flags+"--protocol rumor --upload 10GB"))
+	assert.NotContains(t, printed(t, off), "backoff")
+}

@@ -79,7 +79,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 	for _, m := range compared {
 		head = append(head, differenceColumns(m)...)
 	}
-	order := r.columnOrder(head, len(settings))
+	order := r.columnOrder(head, settings)
 	w.Write(order.apply(scenario.DistinctColumns(head, settings)))
 
 	for _, p := range r.Points {
@@ -105,7 +105,7 @@ func (r *Report) writeRows(w *textfile.CSVWriter) {
 	compared := r.comparedMetrics()
 
 	head := r.rowHeader(settings, facts, metrics)
-	order := r.columnOrder(head, len(settings))
+	order := r.columnOrder(head, settings)
 	w.Write(order.apply(head))
 
 	for _, p := range r.Points {

@@ -4,38 +4,54 @@ import (
 	"slices"
 
 	"gossip/internal/model/measure"
+	"gossip/internal/study/scenario"
 )
 
 // columnOrder has the indexes of a line's cells, in the order in which CSV has them. nil keeps the order.
 type columnOrder []int
 
-// columnOrder moves the columns of the metrics with IsLastInCSV to the end, unless the user has chosen the metrics.
-// head begins with the given number of settings.
-func (r *Report) columnOrder(head []string, settings int) columnOrder {
+// columnOrder moves the columns of the settings and the metrics with IsLastInCSV to the end. head begins with the
+// settings that have the given keys.
+func (r *Report) columnOrder(head, keys []string) columnOrder {
+	lastColumns := r.lastMetricColumns()
+
+	var first, lastMetrics, lastSettings columnOrder
+	for i, name := range head {
+		isSetting := i < len(keys)
+		switch {
+		case isSetting && r.isLastSetting(keys[i]):
+			lastSettings = append(lastSettings, i)
+		case !isSetting && slices.Contains(lastColumns, name):
+			lastMetrics = append(lastMetrics, i)
+		default:
+			first = append(first, i)
+		}
+	}
+
+	if len(first) == len(head) {
+		return nil
+	}
+	return slices.Concat(first, lastMetrics, lastSettings)
+}
+
+// lastMetricColumns names the columns of the metrics with IsLastInCSV, unless the user has chosen the metrics.
+func (r *Report) lastMetricColumns() (names []string) {
 	if r.chosenMetrics() != nil {
 		return nil
 	}
 
-	var lastColumns []string
 	for _, m := range measure.Metrics() {
 		if m.IsLastInCSV {
 			inRows := []string{m.Name, metricPrefix + m.Name, m.Name + "_diff"}
-			lastColumns = slices.Concat(lastColumns, inRows, statColumns(m), differenceColumns(m))
+			names = slices.Concat(names, inRows, statColumns(m), differenceColumns(m))
 		}
 	}
+	return names
+}
 
-	var first, last columnOrder
-	for i, name := range head {
-		if i >= settings && slices.Contains(lastColumns, name) {
-			last = append(last, i)
-		} else {
-			first = append(first, i)
-		}
-	}
-	if last == nil {
-		return nil
-	}
-	return append(first, last...)
+func (r *Report) isLastSetting(key string) bool {
+	isLast := func(s scenario.Setting) bool { return s.Name == key && s.IsLastInCSV }
+	return r.design.AnyPoint(func(p scenario.Point) bool { return slices.ContainsFunc(p.Settings, isLast) })
 }
 
 func (o columnOrder) apply(line []string) []string {

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,6 +22,7 @@ func (r *Report) details(fixed []scenario.Setting, shown []string) *text.Details
 	for _, s := range fixed {
 		labels = append(labels, r.settingLabel(s))
 	}
+	labels = append(labels, r.queueLabels(r.settingLabel)...)
 
 	origin := r.originRow(shown)
 	if name, isFixed := r.fixedOrigin(shown); isFixed && origin == name { // a mere name needs no line of its own
@@ -38,6 +41,27 @@ func (r *Report) details(fixed []scenario.Setting, shown []string) *text.Details
 		d.Add("ended", r.endsText())
 	}
 	return &d
+}
+
+// queueLabels returns a label for each parameter that is on because copies can wait, such as "backoff 4". If only some
+// points have the parameter on, the label counts them.
+func (r *Report) queueLabels(labelOf func(scenario.Setting) string) (labels []string) {
+	points := make(map[string]int) // the number of points for each label
+	for _, p := range r.design.Points {
+		for _, s := range p.Settings {
+			if s.IsForQueues {
+				points[labelOf(s)]++
+			}
+		}
+	}
+
+	for _, label := range slices.Sorted(maps.Keys(points)) {
+		if count := points[label]; count < len(r.Points) {
+			label += fmt.Sprintf(" at %d of %d points", count, len(r.Points))
+		}
+		labels = append(labels, label)
+	}
+	return labels
 }
 
 // hasUsualEnds reports whether each run has reached all nodes, or has stopped by itself at a coverage that is shown.

@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"fmt"
-	"slices"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
@@ -31,20 +30,6 @@ func zeroParamsForRounds(declared []param.Param, params map[string]string) error
 		}
 	}
 	return nil
-}
-
-// hasQueues reports whether packets can wait behind each other at some point of the scenario.
-func (s *Scenario) hasQueues() bool {
-	return slices.ContainsFunc([]string{"upload", "bandwidth", "processing-delay"}, s.IsGiven)
-}
-
-// zeroParamsForQueues sets the parameters that only protect queues to 0, unless they are given.
-func zeroParamsForQueues(declared []param.Param, params map[string]string) {
-	for _, p := range declared {
-		if _, isGiven := params[p.Name]; p.ZeroWithoutQueues && !isGiven {
-			params[p.Name] = "0"
-		}
-	}
 }
 
 // defaultsRevision returns the number by which results and parts tell their readers which defaults they ran with. It

@@ -27,12 +27,3 @@ func TestALaterParameterIsListedOnlyIfItIsGiven(t *testing.T) {
 		}
 	}
 }
-
-func TestTheBackOffIsListedOnlyIfItIsGiven(t *testing.T) {
-	isBackOff := func(s Setting) bool { return s.Name == "backoff" }
-	for flags, isListed := range map[string]bool{"": false, "--synchronous": false, "--param backoff=4": true} {
-		for _, p := range sweepOf(t, "-n 10 --protocol rumor,hybrid "+flags).Points {
-			assert.Equal(t, isListed, slices.ContainsFunc(p.Settings, isBackOff), flags)
-		}
-	}
-}

@@ -19,7 +19,9 @@ type Setting struct {
 	Value settings.Value
 	Owner string // "topology", "protocol", "membership" or "observer" if the setting is a parameter of one; else ""
 
-	IsMinor bool // the text of a report omits the setting
+	IsMinor     bool // the text of a report omits the setting, unless IsForQueues is set
+	IsForQueues bool // the parameter is not given, and is on because the point's copies can wait; see setQueueDefaults
+	IsLastInCSV bool // the column of the setting follows all others, which so keep their positions
 }
 
 // IsTopologyFlag reports whether the setting is a parameter of a topology that has a flag, such as --reachable.
@@ -95,20 +97,26 @@ func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protoco
 		if used.Name == "linger" && !isGiven {
 			continue // all protocols have linger, so it would fill a column of every table
 		}
-		if protocol.IsLaterParam(used.Name) && !isGiven {
+
+		i := param.Index(declared, used.Name)
+		isForQueues := declared[i].ZeroWithoutQueues && !isGiven && used.Value != "0"
+		isLater := protocol.IsLaterParam(used.Name) && !isGiven
+		if isLater && !isForQueues {
 			continue
 		}
 
-		i := param.Index(declared, used.Name)
 		owner := "protocol"
 		if i >= firstOfMembership {
 			owner = "membership"
 		}
 		all = append(all, Setting{
-			Name:    key,
-			Value:   paramValue(declared[i], used.Value, given),
-			Owner:   owner,
-			IsMinor: !s.IsGivenParam(key) && !s.ShowsAll,
+			Name:  key,
+			Value: paramValue(declared[i], used.Value, given),
+			Owner: owner,
+
+			IsMinor:     isForQueues || (!s.IsGivenParam(key) && !s.ShowsAll),
+			IsForQueues: isForQueues,
+			IsLastInCSV: isLater,
 		})
 	}
 	return all

@@ -38,8 +38,8 @@ func (p Point) spreads() bool { return p.Setup.Protocol.Info().SpreadsMessages()
 // error is a usage error.
 func (s *Scenario) newPoint(values Combination, inputs Setup) (Point, error) {
 	setup := &inputs
-	err := setup.fill(values, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setOrigin,
-		s.setFaults, s.setAmong, s.setWrites, s.setObservers, s.checkFileWeights)
+	err := setup.fill(values, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setQueueDefaults,
+		s.setOrigin, s.setFaults, s.setAmong, s.setWrites, s.setObservers, s.checkFileWeights)
 	if err != nil {
 		return Point{}, err
 	}

@@ -31,10 +31,6 @@ func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
 		}
 	}
 
-	if !s.hasQueues() {
-		zeroParamsForQueues(info.Params, params)
-	}
-
 	protocol, err := s.newProtocol(membership, info.Name, params)
 	if err != nil {
 		return s.ErrorAsTyped(err)

@@ -59,9 +59,13 @@ func (s *Scenario) Single() (*Sweep, error) {
 	return w, nil
 }
 
-// completeComparison reads the faults of gossip compare, and adds the notes about its runs.
+// completeComparison gives gossip compare the defaults of gossip simulate, reads its faults, and adds the notes about
+// its runs.
 func (w *Sweep) completeComparison() error {
 	p := &w.Points[0]
+	if err := w.Scenario.setQueueDefaults(p.Setup, p.Values); err != nil {
+		return err
+	}
 	if err := w.Scenario.setPermanentFaults(p.Setup); err != nil {
 		return err
 	}

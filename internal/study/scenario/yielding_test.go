@@ -67,19 +67,3 @@ func TestAConflictNamesOnlyGivenParameters(t *testing.T) {
 	_, err = Parse("--protocol", "gossipsub", "--param", "d=2", "--param", "d_out=3")
 	assert.EqualError(t, err, "d_out=3: d_out of protocol gossipsub must be at most d, which is 2")
 }
-
-func TestNodesBackOffOnlyWherePacketsCanWait(t *testing.T) {
-	for flags, want := range map[string]string{
-		"":                       "0",
-		"--synchronous":          "0",
-		"--size 1MB --loss 50%":  "0",
-		"--upload 1MB":           "4",
-		"--bandwidth 1MB":        "4",
-		"--processing-delay 1ms": "4",
-		"--param backoff=2":      "2",
-	} {
-		for _, p := range sweepOf(t, "-n 10 --protocol rumor,hybrid "+flags).Points {
-			assert.Equal(t, want, p.Setup.Protocol.Setting("backoff"), flags)
-		}
-	}
-}

@@ -136,7 +136,7 @@ func params() []protocol.Param {
 		ZeroWithoutQueues: true,
 		Doc: "after this many cycles without feedback, a node doubles its wait between the copies of a message, up to " +
 			"this many cycles for each KiB of such messages; 0 disables this, as in the paper, and is the default " +
-			"of simulate and run without --upload, --bandwidth and --processing-delay",
+			"of simulate, run and compare, unless copies can wait longer than a cycle",
 		Source: "our choice: without it, copies pile up behind a slow upload",
 	}
 	return slices.Concat(own, cycles.Params(), []protocol.Param{backoff})

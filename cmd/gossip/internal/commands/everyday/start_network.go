@@ -41,6 +41,9 @@ The command returns when every node responds and is linked to its peers. If the 
 If the protocol is designed for more than 3 peers, the default topology has that many. --preset NAME chooses the
 topology, protocol and parameters of a real system; see gossip presets.
 
+This command cannot know the sizes of later messages, so rumor and hybrid keep the default of their parameter backoff,
+whereas gossip simulate sets it to 0 unless copies can wait.
+
 --scenario FILE starts the network that a scenario file describes, but does not run the file's workload, such as its
 messages.
 
