@@ -24,6 +24,8 @@ type Env interface {
 	// Peers returns the current peers, including those whose links are down. The peers may change between two events.
 	Peers() Peers
 	// Contacts returns count different random peers, or all peers if the node has at most count; see also ContactParam.
+	// All peers come in the order of Peers, so shuffle them if you may stop before the last one.
+	//
 	// With --connection-limit, it omits the peers that refuse the contact. The list is valid until the next call of
 	// Contacts, or until the end of the event.
 	Contacts(count int) []NodeID

@@ -178,3 +178,17 @@ func TestTheBackOffIsShownWhereItIsOn(t *testing.T) {
 	off := reportOf(t, designOf(t, flags+"--protocol rumor --upload 10GB"))
 	assert.NotContains(t, printed(t, off), "backoff")
 }
+
+// These protocols can stop sending a message before the last contact of a cycle.
+func TestAFanoutOfAllPeersServesHighAndLowIDsAlike(t *testing.T) {
+	t.Parallel()
+	for _, protocol := range []string{
+		"serf --param event_fanout=11 --param event_sync=0",
+		"rumor --param fanout=11 --param feedback=false --param stop=coin --param k=2",
+	} {
+		flags := "full -n 12 --from 6 --runs 100 --metrics coverage --protocol " + protocol
+		low := reportOf(t, designOf(t, flags+" --among 1,2"))
+		high := reportOf(t, designOf(t, flags+" --among 11,12"))
+		assert.InDelta(t, meansOf(low, "coverage")[0], meansOf(high, "coverage")[0], 0.15, protocol)
+	}
+}

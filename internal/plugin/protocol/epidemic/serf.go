@@ -217,8 +217,14 @@ func (s *serf) sendQueue(e protocol.Env, count int) {
 		return
 	}
 
+	// A message can reach its limit before the last contact, so the contacts need a random order.
+	contacts := e.Contacts(count)
+	if areAllPeers := count >= e.Peers().Len(); areAllPeers {
+		e.Rand().Shuffle(len(contacts), func(i, j int) { contacts[i], contacts[j] = contacts[j], contacts[i] })
+	}
+
 	limit := s.cfg.transmissions(e.Peers().Len() + 1) // the cluster is the peers and this node
-	for _, peer := range e.Contacts(count) {
+	for _, peer := range contacts {
 		for i, m := range s.queue {
 			e.Relay(peer, m.position)
 			s.queue[i].sent++

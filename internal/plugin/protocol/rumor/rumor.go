@@ -244,7 +244,7 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 	r.updateLongestWait(e)
 
 	if r.cfg.pull || len(r.hot) > 0 {
-		for _, peer := range e.Contacts(r.cfg.fanout) {
+		for _, peer := range r.contacts(e) {
 			if r.cfg.push {
 				r.send(e, peer, 0)
 			}
@@ -262,6 +262,19 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 	idle := !r.hasNews && len(r.hot) == 0
 	r.hasNews = false
 	r.cycleTimer.Next(e, idle)
+}
+
+// contacts returns the peers of this cycle. A blind node that tosses a coin can lose interest before its last contact,
+// so it needs them in a random order.
+func (r *rumor) contacts(e protocol.Env) []protocol.NodeID {
+	contacts := e.Contacts(r.cfg.fanout)
+
+	mayStopEarly := r.cfg.push && !r.cfg.feedback && r.cfg.stop == stopCoin
+	areAllPeers := r.cfg.fanout >= e.Peers().Len()
+	if mayStopEarly && areAllPeers {
+		e.Rand().Shuffle(len(contacts), func(i, j int) { contacts[i], contacts[j] = contacts[j], contacts[i] })
+	}
+	return contacts
 }
 
 // endCycle evaluates the feedback of a cycle, and removes the messages in which the node lost interest.
