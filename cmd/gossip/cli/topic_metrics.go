@@ -33,7 +33,7 @@ Add _min, _max, _sd or a percentile for another statistic, as in estimate_min, s
 With --per time, each row has the value that the run would report if it ended at that time. Packets and bytes are
 then given as rates.
 
-For failure detection, see detect_first, detect_dead, detect_last, false_positives and false_alarm_rate under "Runs
+For failure detection, see detect_first, detect_dead, detect_last, false_positives and false_positive_rate under "Runs
 with a membership other than static". With -o json, this help also gives the source of each definition.
 `
 

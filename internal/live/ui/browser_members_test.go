@@ -105,7 +105,7 @@ func followADetection(p tab) {
 	assert.Equal(p, "100%: 7 of 7 live nodes have declared node 8 dead", headlineAt(p, "Infinity"))
 	assert.Equal(p, 7, value[int](p, "gossip.sides[0].view.toSVG(gossip.player.t).split('>8 dead<').length - 1"))
 	assert.Equal(p, []string{report.TimelineTitle}, shownTexts(p, "#charts h2"))
-	assert.Equal(p, []string{"detect_first", "detect_dead", "detect_last", "false_positives", "false_alarm_rate",
+	assert.Equal(p, []string{"detect_first", "detect_dead", "detect_last", "false_positives", "false_positive_rate",
 		"member_idle_bandwidth"}, shownTexts(p, "#numbers code"))
 }
 

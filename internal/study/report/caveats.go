@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
+	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -46,6 +47,11 @@ func (r *Report) allCaveats() []caveat {
 		hint:    "see mass_error",
 		metrics: func(m measure.Metric) bool { return m.IsBiasedByMass },
 		applies: func(p Summary, _ string) bool { return p.isBiasedByMass() },
+	}, {
+		text:    "the preset has no protocol for messages, so these spread with the default one",
+		hint:    "gossip presets " + r.design.Scenario.Preset.Name + " says how to measure the system's own gossip",
+		metrics: func(m measure.Metric) bool { return m.HasNeed(settings.Spreading) },
+		applies: func(Summary, string) bool { return hasForeignProtocol(r.design) },
 	}, {
 		text:    "the time limit cut short METRICS",
 		hint:    "raise --until",
@@ -136,9 +142,9 @@ func (r *Report) cellsOf(c caveat, shown []string) (cells []cell) {
 	return cells
 }
 
-// missedNodesNotes returns the caveat about missed nodes for the outputs that cannot mark a point, if it concerns some
-// of the metrics. It names the worst point instead.
-func (r *Report) missedNodesNotes(nameOf pointNamer, metrics ...string) []string {
+// missedNodesNotes returns the caveat about missed nodes as a warning of the JSON, if it concerns some of the metrics.
+// It names the worst point.
+func (r *Report) missedNodesNotes(metrics []string) []string {
 	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return !p.missesNodes() })
 	if len(withMisses) == 0 || !hasFamily(metrics, measure.DeliveryTimes) {
 		return nil
@@ -151,7 +157,7 @@ func (r *Report) missedNodesNotes(nameOf pointNamer, metrics ...string) []string
 		return []string{note + "; the mean coverage is " + text.FourDigits(coverage(worst))}
 	}
 	return []string{fmt.Sprintf("%s at %d of %d points; the lowest mean coverage is %s, with %s",
-		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), nameOf(worst))}
+		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), r.pointAsTyped(worst))}
 }
 
 // hasMassError reports whether an aggregation lost or gained more mass in some run than rounding explains.

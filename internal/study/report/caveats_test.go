@@ -23,11 +23,69 @@ func TestTimesOfRunsThatMissedNodesHaveANote(t *testing.T) {
 		r := reportOf(t, d)
 		chart, err := r.Chart(figureOf(t, r.design))
 		require.NoError(t, err)
-		for _, shown := range []string{chart.Caption, strings.Join(r.Result().Warnings, " ")} {
-			assert.Equal(t, hasNote, strings.Contains(shown, note), "%s: %s", metric, shown)
+		assert.Equal(t, hasNote, strings.Contains(strings.Join(r.Result().Warnings, " "), note), metric)
+		for _, shown := range []string{chart.Caption, notesOf(r)} {
+			assert.Equal(t, hasNote, strings.Contains(shown, "at 1 of 2 points, times count only"), shown)
 		}
-		assert.Equal(t, hasNote, strings.Contains(notesOf(r), "at 1 of 2 points, times count only"), metric)
 	}
+}
+
+func TestEveryKindOfFigureHasTheCaveatsOfTheTableOnce(t *testing.T) {
+	const capped = "-n 10 --protocol rumor --param fanout=3,5 "
+	const caveat = "Note: at 1 of 2 points, fanout is capped, because the mean number of peers is 3."
+	for _, flags := range []string{
+		"", "--metrics t_last,traffic", "--against traffic", "--chart cdf", "--per run", "--per node",
+		"--per run --against traffic", "--per run --metrics t_last,traffic", "--per time",
+		"--per time --metric coverage --against traffic", "--per message --messages 2",
+	} {
+		var captions string
+		chart := mustChart(t, capped+flags)
+		for _, c := range chart.All() {
+			captions += c.Caption
+		}
+		assert.Equal(t, 1, strings.Count(captions, "fanout is capped"), "%s: %s", flags, captions)
+		if !strings.Contains(flags, "--per") { // a caveat about rows names its point
+			assert.Contains(t, captions, caveat, flags)
+		}
+	}
+
+	timeline := mustChart(t, "-n 4 --membership swim --param swim_fanout=5 --messages 0", "crash 2")
+	assert.Contains(t, timeline.Caption, "swim_fanout is capped")
+}
+
+func TestAPresetWithoutAProtocolShowsNoUnaskedMessages(t *testing.T) {
+	const caveat = "the preset has no protocol for messages"
+	for _, preset := range scenario.Presets() {
+		if preset.Flag("protocol") != "" {
+			continue
+		}
+		flags := "-n 6 --preset " + preset.Name
+		assert.Contains(t, preset.Text, "gossip simulate full -n 12 --protocol antientropy")
+
+		for _, further := range []string{"", " --loss 0,1%"} {
+			r := reportOf(t, designOf(t, flags+further))
+			assert.NotRegexp(t, `(?i)t_last|t_avg|traffic|coverage|`+caveat, printed(t, r), flags+further)
+			assert.Contains(t, r.Result().Points[0].Metrics, "t_last", "JSON keeps its fields")
+		}
+
+		assert.Contains(t, notesOf(reportOf(t, designOf(t, flags+" --metrics t_last"))), caveat)
+		assert.Contains(t, mustChart(t, flags).Caption, caveat)
+
+		chosen := printed(t, reportOf(t, designOf(t, flags+" --protocol hybrid")))
+		assert.Contains(t, chosen, "t_last")
+		assert.NotContains(t, chosen, caveat)
+	}
+}
+
+func TestTheDefaultRateOfMistakesRisesForAWorseDetector(t *testing.T) {
+	d := designOf(t, "-n 6 --membership phi --param phi_threshold=0.2,1 --loss 10% --messages 0 --runs 1")
+	figure := figureOf(t, d)
+	r := reportOf(t, d)
+
+	metric := r.plottedMetric(figure).Name
+	assert.Contains(t, r.shownMetrics(), metric)
+	rates := meansOf(r, metric)
+	assert.Greater(t, rates[0], 2*rates[1], metric)
 }
 
 func TestTheUploadOfTheOriginMakesTwoGroups(t *testing.T) {
@@ -97,6 +155,6 @@ func TestWhatNoFalsePositiveProves(t *testing.T) {
 	r := reportOf(t, d)
 	assert.Contains(t, notesOf(r),
 		"no false positive in 1 node-hour, so the rate is below 3 per node and hour")
-	assert.Subset(t, scenario.MetricNames(r.columns()), []string{"false_alarm_rate", "member_bandwidth"})
+	assert.Subset(t, scenario.MetricNames(r.columns()), []string{"false_positive_rate", "member_bandwidth"})
 	assert.InEpsilon(t, 151+(2*528+328+4*52)/30, r.Points[0].Metrics["member_bandwidth"].Mean, 0.02)
 }

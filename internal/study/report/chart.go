@@ -144,10 +144,11 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 		f.below = nil
 	}
 
-	charts, _, err := r.chartsOf(f.column())
+	charts, shown, err := r.chartsOf(f.column())
 	if err != nil {
 		return render.Chart{}, err
 	}
+	charts[len(charts)-1].Caption += r.caveatsText(shown)
 
 	c := charts[0]
 	for _, below := range charts[1:] {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gossip/internal/model/measure"
-	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
 
@@ -27,6 +26,10 @@ func (r *Report) withDefaultMetrics(f Figure) Figure {
 		if second := r.secondDefault(f, main.Name); r.hasMetric(second) {
 			metrics = append(metrics, scenario.MetricNamed(second))
 		}
+	}
+	showsMain := f.kind != seriesFigure && f.kind != timelineFigure
+	if f.IsCSV && showsMain {
+		metrics = r.withAlarmRate(metrics)
 	}
 	return f.showing(metrics)
 }
@@ -54,7 +57,7 @@ func (r *Report) secondDefault(f Figure, main string) string {
 // defaultBesideIncident names the metric that a sweep would show if there were no metrics of incidents.
 func (r *Report) defaultBesideIncident(f Figure) string {
 	if studiesMembership(r.design) {
-		for _, name := range detectorMetrics(r.design) {
+		for _, name := range detectorMetrics() {
 			if r.anyStat(name, func(s *Stat) bool { return s.Max > 0 }) {
 				return name
 			}
@@ -68,8 +71,8 @@ func (r *Report) defaultBesideIncident(f Figure) string {
 }
 
 // detectorMetrics names the candidates for the plot of a sweep that studies a membership, most important first.
-func detectorMetrics(d *experiment.Design) []string {
-	return []string{falseRate(d), "false_suspicions", "member_load"}
+func detectorMetrics() []string {
+	return []string{"false_positive_rate", "false_suspicions", "member_load"}
 }
 
 // counterpartOf returns the metric for the y axis if --against has put the default metric on the x axis.

@@ -144,7 +144,7 @@ func (r *Report) distributionCaption(f Figure, curves []render.Series, empty []s
 
 	caption := strings.Join(sentences, " ")
 	if r.distributedOver() == measure.PerRun {
-		return caption + r.missedNodesText(f.metrics())
+		return caption
 	}
 
 	counted := 0

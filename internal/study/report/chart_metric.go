@@ -32,7 +32,7 @@ func (r *Report) sweepChart(f Figure) (render.Chart, error) {
 	}
 	r.chooseLogAxes(&c, f)
 	r.dropIntervals(f, c.Series)
-	c.Caption = r.explainCurves(c.Series, f.metrics()...) + r.missedNodesText(f.metrics())
+	c.Caption = r.explainCurves(c.Series, f.metrics()...)
 	return c, nil
 }
 

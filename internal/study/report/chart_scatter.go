@@ -105,7 +105,7 @@ func (r *Report) scatterCaption(f Figure, sampler *dotSampler) string {
 		caption += fmt.Sprintf(" The plot has %s of the %s points: a random sample, and the outliers.",
 			text.Thousands(sampler.kept), text.Thousands(sampler.total))
 	}
-	return caption + r.omittedRowsText(f, sampler.total) + r.missedNodesText(f.metrics())
+	return caption + r.omittedRowsText(f, sampler.total)
 }
 
 // A dotSampler chooses the dots to draw. A random sample shows where dots are dense, but would miss rare ones, such as

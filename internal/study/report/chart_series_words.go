@@ -149,7 +149,7 @@ func (r *Report) explainSeries(c clock, curves []render.Series, metrics []measur
 	if isPartial {
 		sentences = append(sentences, "A mean leaves out the runs that have no value there.")
 	}
-	return strings.Join(sentences, " ") + r.missedNodesText(metrics)
+	return strings.Join(sentences, " ")
 }
 
 // keepsLastValue reports whether a mean over time includes runs that have ended before the last step.

@@ -88,7 +88,7 @@ func (r *Report) stackedCaption(f Figure, charts []render.Chart, metrics []measu
 	case !slices.ContainsFunc(charts, differs):
 		return charts[0].Caption
 	case f.kind == sweepFigure:
-		return r.explainCurves(curves) + r.partialRunsText(metrics) + r.missedNodesText(metrics)
+		return r.explainCurves(curves) + r.partialRunsText(metrics)
 	case f.kind == pathFigure:
 		return r.explainSeries(runClock, curves, metrics)
 	}

@@ -78,7 +78,7 @@ func TestAPlotWarnsOfWhatItOmits(t *testing.T) {
 }
 
 func TestADefaultPlotKeepsItsReleasedColumns(t *testing.T) {
-	const pause = "pause 2 for 10s,20s"
+	const pause, phi = "pause 2 for 10s,20s", "--membership phi --messages 0 --until 20s --param "
 	for _, c := range []struct{ flags, fault, columns string }{
 		{"--protocol pushsum --loss 0,5%", "", "loss,relative_error,low,high,end_time,end_time_low,end_time_high\n"},
 		{"--protocol pushsum --loss 0,5% --against loss", "", "loss,relative_error,low,high,end_time,"},
@@ -87,9 +87,18 @@ func TestADefaultPlotKeepsItsReleasedColumns(t *testing.T) {
 		{"--protocol probabilistic --param ttl=1,2", "", "ttl,t_last,low,high,coverage,"},
 		{"--preset consul-lan", pause, "pause_duration,pool_deaths,low,high,t_last,"},
 		{"--membership swim --messages 0", pause, "pause_duration,pool_deaths,low,high,false_alarm_rate,"},
+		{phi + "threshold=0.5,1", "", "phi_threshold,false_alarm_rate,low,high,false_positive_rate,"},
+		{phi + "threshold=0.5,1 --per run", "", "false_alarm_rate,fraction_of_runs,"},
+		{phi + "timeout=1s,2s", "", "phi_timeout,false_positive_rate,low,high\n"},
 	} {
+		d := plotDesignOf(t, "-n 8 "+c.flags, c.fault)
+		figure := figureOf(t, d)
+		figure.IsCSV = true
+		chart, err := reportOf(t, d).Chart(figure)
+		require.NoError(t, err)
+
 		var out strings.Builder
-		require.NoError(t, mustChart(t, "-n 8 "+c.flags, c.fault).WriteCSV(&out))
+		require.NoError(t, chart.WriteCSV(&out))
 		assert.Contains(t, out.String(), "curve,label,"+c.columns, c.flags)
 	}
 }

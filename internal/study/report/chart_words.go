@@ -9,7 +9,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
@@ -106,13 +105,28 @@ func (r *Report) runsText() string {
 	return text.Count(r.design.Runs, "run")
 }
 
-// missedNodesText returns the end of a caption if the metrics count only the nodes that were reached, and many were
-// not. Otherwise it returns "".
-func (r *Report) missedNodesText(metrics []measure.Metric) (ending string) {
-	for _, missed := range r.missedNodesNotes(r.pointLabel, scenario.MetricNames(metrics)...) {
-		ending += " " + note.Note{Text: missed}.Sentence()
+// caveatsText returns the end of a caption: the caveats that a table of the figures' metrics would have.
+func (r *Report) caveatsText(figures []Figure) (ending string) {
+	var shown []string
+	for _, f := range figures {
+		shown = append(shown, r.metricsBehind(f)...)
+	}
+
+	for _, caveat := range r.unmarked(r.caveats(shown), r.pointLabel) {
+		ending += " " + caveat.Sentence()
 	}
 	return ending
+}
+
+// metricsBehind names the metrics whose caveats apply to a figure.
+func (r *Report) metricsBehind(f Figure) []string {
+	switch {
+	case f.kind == timelineFigure:
+		return []string{"false_positives"}
+	case f.kind == seriesFigure && f.clock == delayClock:
+		return []string{r.reachMetric()}
+	}
+	return scenario.MetricNames(append(slices.Concat(f.plots...), f.metrics()...))
 }
 
 // omittedRowsText returns the end of a caption if a figure leaves out live nodes, messages or runs. Otherwise it

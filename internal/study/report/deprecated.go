@@ -7,12 +7,33 @@ import (
 	"gossip/internal/model/measure"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/render"
+	"gossip/internal/study/scenario"
 )
 
-// This file has the timeline that splits the members into those that a fault names and the others. Its curves are part
-// of the CSV of every timeline. They are drawn only for the sweep parts of earlier releases, which have no periods, and
-// for a --legend that names these two curves.
+// This file keeps the columns and curves that earlier releases had in the CSV of a default plot.
 
+// withAlarmRate returns the metrics for the CSV of a default plot. Where releases up to 0.4.0 have plotted
+// false_alarm_rate, that metric keeps its columns, and those of false_positive_rate come last.
+func (r *Report) withAlarmRate(metrics []measure.Metric) []measure.Metric {
+	hadPositiveRate := func(p scenario.Point) bool {
+		timeout := p.Setup.Protocol.Setting("phi_timeout")
+		hasFixedTimeout := timeout != "" && timeout != "0"
+		return hasFixedTimeout || (p.HasMembership() && !detectsFailures(p))
+	}
+
+	positiveRate := scenario.MetricNamed("false_positive_rate")
+	i := slices.Index(metrics, positiveRate)
+	if i < 0 || r.design.AnyPoint(hadPositiveRate) {
+		return metrics
+	}
+
+	metrics[i] = scenario.MetricNamed("false_alarm_rate")
+	return append(metrics, positiveRate)
+}
+
+// The timeline of earlier releases splits the members into those that a fault names and the others. Its curves are part
+// of the CSV of every timeline. They are drawn only for the sweep parts of these releases, which have no periods, and
+// for a --legend that names these two curves.
 const affectedCurve, healthyCurve = "affected by a fault", "healthy"
 
 // namesSplitCurves reports whether the values of --legend are meant for the affected and the healthy members.

@@ -36,23 +36,6 @@ func studiesDetection(d *experiment.Design) bool {
 		d.Scenario.Preset.HasSet("membership")
 }
 
-// falseRate names the metric for how often live nodes are declared dead. That is the rate of false alarms, unless some
-// membership has a partial view and therefore lacks that metric, or has a fixed timeout. With a short timeout, some
-// node lists each member as dead at any time. That is one endless alarm, so the rate of alarms would fall.
-func falseRate(d *experiment.Design) string {
-	hasPartialView := func(p scenario.Point) bool { return p.HasMembership() && !detectsFailures(p) }
-	if d.AnyPoint(hasPartialView) || d.AnyPoint(hasFixedTimeout) {
-		return "false_positive_rate"
-	}
-	return "false_alarm_rate"
-}
-
-// hasFixedTimeout reports whether each node declares members dead by itself, after a fixed time without a heartbeat.
-func hasFixedTimeout(p scenario.Point) bool {
-	timeout := p.Setup.Protocol.Setting("phi_timeout")
-	return timeout != "" && timeout != "0"
-}
-
 // leadingMetrics names the metrics that come before the metrics of messages, most important first. The caller drops
 // those that do not apply to the runs.
 func (r *Report) leadingMetrics() []string {
@@ -91,11 +74,13 @@ func (r *Report) membershipMetrics() []string {
 	case r.studiesIncident():
 		return r.fittingIncidentMetrics()
 	case hasCrashesOnly(d):
-		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
+		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", "false_positive_rate", cost}
 	case len(d.Scenario.FaultTexts()) > 0: // some membership has a partial view, or the parts are of an earlier release
-		return []string{"detect_last", "false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
+		return []string{
+			"detect_last", "false_alarms", "false_positives", "false_positive_rate", "false_suspicions", cost,
+		}
 	case studiesMembership(d):
-		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
+		return []string{"false_positives", "false_positive_rate", "false_suspicions", cost}
 	}
 	return []string{"false_positives", cost} // a preset chose the membership, and there are no faults
 }
@@ -139,9 +124,9 @@ func impairsLiveNodes(p scenario.Point) bool {
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.
 func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership().FullView }
 
-// messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. It omits them for a
-// test of a failure detector in which the user has given no setting about messages. Such a test has a message only
-// because that is the default.
+// messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. If the user has given
+// no setting about messages, it omits them for a test of a failure detector, and for a system that has no messages. Such
+// runs have a message only because that is the default.
 func (r *Report) messageMetrics() []string {
 	d := r.design
 	s := d.Scenario
@@ -149,6 +134,10 @@ func (r *Report) messageMetrics() []string {
 	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.IsGivenParam(set.Name) }
 	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
 		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
+
+	if hasForeignProtocol(d) && !asksAboutMessages {
+		return nil
+	}
 
 	impairsPool := r.studiesIncident() && d.AnyPoint(impairsLiveNodes)
 	testsDetector := allPoints(d, detectsFailures) &&
@@ -169,6 +158,13 @@ func (r *Report) messageMetrics() []string {
 		names = append(names, "payload_bytes")
 	}
 	return names
+}
+
+// hasForeignProtocol reports whether a preset has chosen the membership, but nobody has chosen the protocol. Messages
+// then spread with the default protocol, which the preset's system does not have.
+func hasForeignProtocol(d *experiment.Design) bool {
+	s := d.Scenario
+	return s.Preset.HasSet("membership") && !s.IsGiven("protocol")
 }
 
 // sendsBatches reports whether the nodes collect their packets, which only the metric batches shows the benefit of.
@@ -221,7 +217,7 @@ func (r *Report) plottedMetric(f Figure) measure.Metric {
 	if isOnlyAboutIncident {
 		names = append(names, "pool_deaths", "private_deaths", "failed_probes")
 	} else if studiesMembership(d) {
-		names = append(names, detectorMetrics(d)...)
+		names = append(names, detectorMetrics()...)
 	}
 
 	for _, name := range names {
@@ -262,7 +258,7 @@ func (r *Report) mainMetricOfWork(f Figure) string {
 	case d.AnyPoint(scenario.Point.Publishes):
 		return "t_last"
 	case r.hasMetric("false_positive_rate"):
-		return falseRate(d)
+		return "false_positive_rate"
 	}
 	return "messages"
 }

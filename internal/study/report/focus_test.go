@@ -13,7 +13,7 @@ import (
 )
 
 func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
-	const detection = "detect_first detect_dead detect_last false_positives false_alarm_rate"
+	const detection = "detect_first detect_dead detect_last false_positives false_positive_rate"
 	const incident = "pool_deaths private_deaths still_dead t_recover failed_probes"
 	for _, c := range []struct{ flags, fault, leading, plotted string }{
 		{"--loss 0,1%", "crash 10%", "coverage traffic", "t_last"},
@@ -24,7 +24,7 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 		{"--membership swim --messages 0", "crash 0,10%", detection, "detect_dead"},
 		{"--membership phi -n 10 --param timeout=2s,6s", "crash 7",
 			"detect_first detect_dead detect_last false_positives false_positive_rate", "detect_dead"},
-		{"--membership swim --param interval=1s,2s", "", "false_positives false_alarm_rate", "member_load"},
+		{"--membership swim --param interval=1s,2s", "", "false_positives false_positive_rate", "member_load"},
 		{"--membership swim --messages 0 --until 30s", "pause 7 for 0s,20s",
 			incident + "$", "pool_deaths"},
 		{"--preset consul-lan -n 10", "cut 2 <-> rest for 1s,2s", incident + "$", "failed_probes"},
@@ -46,7 +46,7 @@ func TestDefaultMetricsFollowTheQuestion(t *testing.T) {
 
 func TestASinglePointShowsAHandfulOfMetrics(t *testing.T) {
 	const messages = "coverage traffic t_avg t_last"
-	const crash = "detect_first detect_dead detect_last false_positives false_alarm_rate member_idle_bandwidth"
+	const crash = "detect_first detect_dead detect_last false_positives false_positive_rate member_idle_bandwidth"
 	for _, c := range []struct{ flags, fault, want string }{
 		{"", "", messages + " mean_hop messages"},
 		{"--preset consul-lan", "crash 7 at 1s", crash},
@@ -103,7 +103,7 @@ func TestNotesBeforeTheRuns(t *testing.T) {
 		{"--protocol plumtree --messages 5 --rate 1", "", ""},
 		{"--messages 0", "", "nothing to do"},
 		{"--messages 0 --membership swim", "", ""},
-		{"--messages 0 --membership swim --metrics degree", "", "set its length with --until"},
+		{"--messages 0 --membership swim --metrics degree", "", ""},
 		{"--messages 0 --membership swim --until 1s", "", ""},
 		{"--from all --messages 11", "cut 50% -> all", "cannot spare every origin"},
 		{"--from all --messages 10", "cut 50% -> all", ""},

@@ -127,7 +127,7 @@ func (r *Report) addNotes(result *Result) {
 		list := result.listFor(n)
 		*list = append(*list, n.String())
 	}
-	result.Warnings = append(result.Warnings, r.missedNodesNotes(r.pointAsTyped, noted...)...)
+	result.Warnings = append(result.Warnings, r.missedNodesNotes(noted)...)
 }
 
 // listFor returns the field that a note belongs in.

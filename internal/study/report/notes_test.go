@@ -28,7 +28,7 @@ func TestASweepIsOneTableThatFits(t *testing.T) {
 			"TOPOLOGY CRASH_FRACTION COVERAGE TRAFFIC T_LAST [%] [ms]"},
 		{"-n 20,30", "", "NUM_NODES COVERAGE TRAFFIC T_AVG T_LAST 20 100%"},
 		{"full --loss 3%,30% -n 2,6 --membership swim --messages 0 --until 10s", "",
-			"LOSS NUM_NODES FALSE_ALARM_RATE FALSE_SUSPICIONS MEMBER_BANDWIDTH [1/node/h] [B/node/s]"},
+			"LOSS NUM_NODES FALSE_POSITIVE_RATE FALSE_SUSPICIONS MEMBER_BANDWIDTH [1/node/h] [B/node/s]"},
 	} {
 		out := printed(t, reportOf(t, designOf(t, c.flags, c.fault)))
 		assert.Contains(t, unwrapped(out), c.heading)
