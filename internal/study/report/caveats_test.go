@@ -65,7 +65,7 @@ func TestAPresetWithoutAProtocolShowsNoUnaskedMessages(t *testing.T) {
 		for _, further := range []string{"", " --loss 0,1%"} {
 			r := reportOf(t, designOf(t, flags+further))
 			assert.NotRegexp(t, `(?i)t_last|t_avg|traffic|coverage|`+caveat, printed(t, r), flags+further)
-			assert.Contains(t, r.Result().Points[0].Metrics, "t_last", "JSON keeps its fields")
+			assert.Contains(t, scenario.MetricNames(r.metrics()), "t_last", "JSON and CSV keep their metrics")
 		}
 
 		assert.Contains(t, notesOf(reportOf(t, designOf(t, flags+" --metrics t_last"))), caveat)

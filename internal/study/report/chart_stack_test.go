@@ -88,7 +88,7 @@ func TestADefaultPlotKeepsItsReleasedColumns(t *testing.T) {
 		{"--preset consul-lan", pause, "pause_duration,pool_deaths,low,high,t_last,"},
 		{"--membership swim --messages 0", pause, "pause_duration,pool_deaths,low,high,false_alarm_rate,"},
 		{phi + "threshold=0.5,1", "", "phi_threshold,false_alarm_rate,low,high,false_positive_rate,"},
-		{phi + "threshold=0.5,1 --per run", "", "false_alarm_rate,fraction_of_runs,"},
+		{phi + "threshold=0.5,1 --per run", "", "phi_threshold,false_alarm_rate,fraction_of_runs,"},
 		{phi + "timeout=1s,2s", "", "phi_timeout,false_positive_rate,low,high\n"},
 	} {
 		d := plotDesignOf(t, "-n 8 "+c.flags, c.fault)

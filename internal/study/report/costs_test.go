@@ -192,3 +192,27 @@ func TestAFanoutOfAllPeersServesHighAndLowIDsAlike(t *testing.T) {
 		assert.InDelta(t, meansOf(low, "coverage")[0], meansOf(high, "coverage")[0], 0.15, protocol)
 	}
 }
+
+func TestWithoutSuspicionsTheFirstFailedProbeIsADeath(t *testing.T) {
+	t.Parallel()
+	for _, rules := range []string{"lifeguard", "memberlist", "dskit"} {
+		flags := "--membership swim --messages 0 --param suspicion=0,4 --param rules=" + rules
+		r := reportOf(t, designOf(t, flags, "crash 3"))
+
+		firstSuspicion := meansOf(r, "detect_first")[1]
+		assert.Equal(t, firstSuspicion, meansOf(r, "detect_dead")[0], rules)
+		assert.Zero(t, meansOf(r, "false_positives")[0], rules)
+	}
+}
+
+func TestPlumtreesThresholdShortensARepairedTree(t *testing.T) {
+	t.Parallel()
+	const flags = "random 5 -n 100 --latency 10ms --messages 30 --warmup 20 --rate 0.5 --metrics mean_hop "
+	const crash = "crash 40% at 1s"
+	shortest := reportOf(t, designOf(t, flags+"--protocol dedup", crash))
+	trees := reportOf(t, designOf(t, flags+"--protocol plumtree --param announce_delay=0 --param threshold=0,1", crash))
+
+	want, hops := meansOf(shortest, "mean_hop")[0], meansOf(trees, "mean_hop")
+	assert.Greater(t, hops[0], 1.02*want)
+	assert.InEpsilon(t, want, hops[1], 0.01)
+}

@@ -36,7 +36,7 @@ func TestOriginsOfTargets(t *testing.T) {
 	)
 	want := map[string][]Origin{
 		"demers1":    {Published, PaperFormula, independent},
-		"demers2":    {Published, PaperFormula, independent},
+		"demers2":    {Published, Derived, independent},
 		"demers3":    {Published, independent},
 		"demers45":   {Published, Derived, independent},
 		"rounds":     {PaperFormula, Derived, independent},
@@ -135,8 +135,7 @@ func TestUncheckedTargetsAreLabeled(t *testing.T) {
 		}
 	}
 
-	want := []string{"demers1", "demers2", "demers3", "demers45", "averaging", "pushsum", "swim", "lifeguard"}
-	assert.Equal(t, want, labeled)
+	assert.Equal(t, []string{"averaging"}, labeled)
 }
 
 func TestFiguresOfConsulAreNotShownAsPublished(t *testing.T) {

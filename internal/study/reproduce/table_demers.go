@@ -8,8 +8,7 @@ import (
 )
 
 const (
-	demersPaper = "Demers et al., PODC 1987"
-	// demersReport is the revised version of demersPaper, from which the digits of tables 1 and 2 are taken.
+	// demersReport is the revised version of the paper of PODC 1987. All digits of the tables are from this report.
 	demersReport = "Demers et al., Xerox PARC report CSL-89-1, 1989"
 
 	demersSetting = "complete graph of 1,000 nodes, synchronous rounds, one message. s: fraction of the " +
@@ -54,7 +53,7 @@ func demers3(quick bool) Table {
 	t := Table{
 		Name:   "demers3",
 		Title:  "rumor mongering: pull, feedback, counter",
-		Source: demersPaper + ", table 3" + unchecked,
+		Source: demersReport + ", table 3",
 	}
 	return demers(quick, t, "--param mode=pull", noisyMean, [][2]string{
 		{"0.031    2.7 9.97  17.6", "0.0315±.0003     2.700±.002 10.18±.06 17.59±.09"},
@@ -102,7 +101,8 @@ func demers(quick bool, t Table, params, explanation string, rows [][2]string) T
 }
 
 // withContinuousTime adds a series without rounds, in which all timing has its defaults. Its targets are from the
-// paper's differential equations, which assume a coin instead of a counter.
+// paper's differential equations, which assume a coin instead of a counter. The paper has no formula for blind nodes,
+// but it follows from the paper's s = e^(-m) with m = k(1-s).
 func withContinuousTime(quick bool, t Table, hasFeedback bool) Table {
 	s := series{
 		args: fmt.Sprintf("full -n 1000 --protocol rumor --param feedback=%t --param stop=coin --param k=* "+
@@ -117,13 +117,14 @@ func withContinuousTime(quick bool, t Table, hasFeedback bool) Table {
 			Quantity: "s",
 			measured: "residue",
 			Paper:    computed(residueAfter(pushes)),
-			Origin:   PaperFormula,
+			Origin:   pick(hasFeedback, PaperFormula, Derived),
 			Formula:  formula,
 		}
 		s.points = append(s.points, point{value: k, name: "async k=" + k, figures: []figure{residue}})
 	}
 
-	t.Source += "; for async, the equations of section 1.4" + unchecked
+	t.Source += pick(hasFeedback, "; for async, the equations of section 1.4",
+		"; for async, our own derivation from s = e^(-m) in section 1.4")
 	t.Setting += ". async: continuous time, with a coin"
 	t.series = append(t.series, s)
 	return t

@@ -62,11 +62,11 @@ func demers45(quick bool) Table {
 	return Table{
 		Name:  "demers45",
 		Title: "anti-entropy: push-pull, uniform partners",
-		Source: demersPaper + ", tables 4 and 5, uniform rows" + unchecked + "; the conversations " +
+		Source: demersReport + ", tables 4 and 5, uniform rows; the conversations " +
 			"per node are our own derivation" + secondTargets,
-		Setting: "complete graph of 300 nodes, synchronous rounds, one message; no connection limit " +
-			"(table 4), and connection limit 1 with hunt 0 (table 5). conversations: accepted contacts " +
-			"per node and round",
+		Setting: "complete graph of 300 nodes (our choice: the paper gives no size), synchronous rounds, one " +
+			"message; no connection limit (table 4), and connection limit 1 with hunt 0 (table 5). " +
+			"conversations: accepted contacts per node and round",
 		series: []series{{
 			args: "full -n 300 --synchronous --protocol antientropy --connection-limit * " +
 				"--metrics t_last,t_avg",

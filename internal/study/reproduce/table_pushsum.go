@@ -34,7 +34,8 @@ func pushSum(quick bool) Table {
 			Formula:     "1/2 - 1/(2n)",
 			Independent: printed(factor),
 			note: "the paper's factor applies to a potential function, which bounds the squared error " +
-				"of the estimates",
+				"of the estimates. Its proof counts one sum twice: the exact factor is 1/2 - 1/(4n), and about " +
+				"1/2 - 3/(4n) for nodes that never choose themselves, as here",
 		})
 	}
 
@@ -49,8 +50,8 @@ func pushSum(quick bool) Table {
 	return Table{
 		Name:  "pushsum",
 		Title: "push-sum: rounds to an error bound, and variance factor",
-		Source: "the factor is a formula of Kempe, Dobra, Gehrke, FOCS 2003, section 2" + unchecked +
-			"; the slope is our own derivation" + secondTargets,
+		Source: "the factor is a formula of Kempe, Dobra, Gehrke, FOCS 2003, lemma 2.3; " +
+			"the slope is our own derivation" + secondTargets,
 		Setting: "complete graph, values uniform in [0, 1), synchronous rounds. rounds: rounds until the " +
 			"maximum relative error is below the bound; slope: rounds to reduce the error by a factor of " +
 			"100; factor: variance factor per round, geometric mean over rounds 20 to 40",

@@ -30,7 +30,7 @@ func swim(quick bool) Table {
 		Name:  "swim",
 		Title: "SWIM: detection, false suspicions and load",
 		Source: "the detection period and the longest gap are formulas of Das, Gupta, Motivala, DSN 2002, " +
-			"sections 3.1 and 4.3" + unchecked + "; the other targets are our own derivation",
+			"sections 3.1 and 4.3; the other targets are our own derivation",
 		Setting: "k: number of indirect probes, 3 unless a row says otherwise; times are in protocol periods. " +
 			"first detection: time from a crash until the first probe is sent to the crashed member; detection " +
 			"period: number of the period of that probe; q: probability that a packet arrives",
@@ -202,7 +202,7 @@ func lifeguard(quick bool) Table {
 		Name:  "lifeguard",
 		Title: "Lifeguard: suspicion timeouts and false positives",
 		Source: "the reduction factor is from the abstract of Dadgar, Phillips, Currey, DSN 2018; the timeout " +
-			"formula is from the same paper" + unchecked + "; the minimum and maximum timeouts are our own " +
+			"formula is from the same paper; the minimum and maximum timeouts are our own " +
 			"derivation from memberlist's defaults",
 		Setting: "all series but the last measure the shortest suspicion, in seconds, at nodes that are " +
 			"partitioned from the rest: a single node gets no confirmation, and a node in a pair gets one. " +

@@ -54,7 +54,8 @@ phi_max_pause and phi_echo still apply.
 
 Differences from Cassandra: the mean gap is a running mean, which equals Cassandra's until phi_window
 gaps have passed. A joining node contacts its seed nodes without waiting for its cycles. Both rules
-are always on.`[1:],
+are always on. As in Cassandra, phi ignores the variance of the gaps, whereas Hayashibara et al. assume a
+normal distribution, and so detect a crash far sooner if the gaps are regular.`[1:],
 	Source:   "Apache Cassandra, Gossiper.java and FailureDetector.java; Hayashibara et al., SRDS 2004",
 	FullView: true,
 	Params:   params(),

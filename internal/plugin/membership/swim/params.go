@@ -61,7 +61,9 @@ contacts dead members (off with swim_reconnect=0), and keeps and checks links to
 (off with swim_rings=0). Lifeguard is on (off with swim_health=false, swim_confirm=false and
 swim_buddy=false). Poor health also slows gossip, and every packet carries its sender's latest
 refutation (both off with swim_rules=memberlist and swim_verify=false). A member that was declared
-dead can always refute that and return.`[1:],
+dead can always refute that and return. A failed probe worsens a node's health by 1, and not at all if
+every nack arrives, whereas the Lifeguard paper adds 1 for the probe and 1 more for a missed nack, and
+so takes longer to detect many crashes.`[1:],
 	Source:      "Das, Gupta, Motivala, DSN 2002 (SWIM); Dadgar, Phillips, Currey, DSN 2018 (Lifeguard)",
 	FullView:    true,
 	SendsProbes: true,
@@ -122,8 +124,9 @@ func params() []param.Param {
 			"retry an unanswered probe over TCP; with Lifeguard's rules, also send updates over TCP "+
 				"while UDP is blocked", lan),
 		tcpTimeoutParam(),
-		param.NewInteger("suspicion", "4", 1, maxSuspicion,
-			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members", lan),
+		param.NewInteger("suspicion", "4", 0, maxSuspicion,
+			"minimum suspicion timeout in protocol periods; multiplied by log10(n) for n > 10 members; with 0, "+
+				"a failed probe declares the member dead at once, as in the paper's basic protocol", lan),
 		param.NewBoolean("health",
 			"Lifeguard's local health: a node that misses replies or is suspected probes more slowly",
 			lifeguard),

@@ -24,10 +24,15 @@ type suspicion struct {
 }
 
 // suspect handles a report d that a member is suspected. It begins a suspicion, or counts the report as a confirmation
-// of the current suspicion. by is the node that sent the report, or 0 if the report is this node's own.
+// of the current suspicion. by is the node that sent the report, or 0 if the report is this node's own. With
+// suspicion=0, the node's own report is a death.
 func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
 	r := s.list.ensureRecord(d.ID)
 	if r.state.Gone() {
+		return
+	}
+	if by == 0 && s.cfg.suspicion == 0 {
+		s.believe(e, by, gossip.Descriptor{ID: d.ID, Number: d.Number, State: gossip.Dead})
 		return
 	}
 

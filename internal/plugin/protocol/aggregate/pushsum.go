@@ -38,8 +38,9 @@ random peer, and it adds whatever it receives. Its estimate is the sum divided b
 estimates converge to the mean of the values, or to their sum if only node 1 starts with a weight. No
 messages are spread. Any sum and weight lost with a failed link or node stays missing from the result.
 
-Difference from the paper: the cycles vary in length (jitter=0 turns this off), and the nodes do not act in
-rounds unless you add --synchronous.`[1:],
+Differences from the paper: the cycles vary in length (jitter=0 turns this off), and the nodes do not act in
+rounds unless you add --synchronous. In the paper, a share that is not delivered returns to its sender, so
+that packet loss only delays the exact result.`[1:],
 	Source:   "Kempe, Dobra, Gehrke, FOCS 2003, section 2",
 	Periodic: true,
 	Params: append([]protocol.Param{{

@@ -49,7 +49,8 @@ The node finds that out from its peers, and counts a flush: a cache that has mis
 emptied.
 
 Differences from the paper: the origin sends to its peers directly, without a multicast tree, and the cycles
-vary in length (jitter=0 turns this off).`[1:],
+vary in length (jitter=0 turns this off). A node delivers messages as they arrive, and not in the order of
+each origin, and the paper's optimizations 1, 3 and 7 are missing.`[1:],
 	Source:         "Birman et al. 1999 (Bimodal Multicast)",
 	Periodic:       true,
 	Multicasts:     true,

@@ -64,7 +64,7 @@ coverage depends on the last rule.`[1:],
 		Doc: "number of hops that an announced path must save to replace the path in the tree; 0 " +
 			"disables this optimization",
 		Source: "our choice: with several origins, shortening the paths from one lengthens those from " +
-			"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
+			"another; section 4.1 of the authors' report TR-07-14 uses 3 for one origin, and 7 for several",
 	}, {
 		Name: "root_timeout", Max: maxDuration, Default: 2 * time.Second, ZeroIsOff: true,
 		Doc: "time for which the root, the one origin whose messages prune links, keeps this role after its " +

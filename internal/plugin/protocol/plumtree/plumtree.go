@@ -1,6 +1,7 @@
 package plumtree
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -90,10 +91,11 @@ const maxAnnounceAge = 10 * time.Second
 func (t *plumtree) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	now := e.Now()
 	key := e.Message(i).Key
-	a := announcement{position: i, from: from}
+	var announcers []announcer
 	if from != 0 {
-		a.holders = t.arrived(now, key)
+		announcers = t.arrived(now, key)
 	}
+	a := announcement{position: i, from: from, holders: announcers}
 
 	t.election.observe(now, t.cfg.rootTimeout, key.Origin)
 	if t.election.isRoot(now, key.Origin) {
@@ -106,6 +108,11 @@ func (t *plumtree) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	}
 
 	t.spread(e, a)
+
+	if len(announcers) > 0 { // the announcement of a shorter path usually arrives before the message
+		nearest := slices.MinFunc(announcers, func(a, b announcer) int { return cmp.Compare(a.hops, b.hops) })
+		t.optimize(e, i, nearest.peer, protocol.Notice{Key: key, Value: nearest.hops})
+	}
 }
 
 // spread pushes a message to the eager peers and announces it to the lazy ones.
@@ -264,9 +271,9 @@ func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice pro
 	t.setGraftTimer(e)
 }
 
-// optimize handles the announcement of a message that the node already has, at position i. If the path through the
-// announcer is shorter than the path of the first copy by at least the threshold, the announcer becomes the parent,
-// and the link to the sender of the first copy is pruned.
+// optimize compares the message at position i with an announcement of it, which came earlier or later. If the path
+// through the announcer is shorter than the path of the first copy by at least the threshold, the announcer becomes the
+// parent, and the link to the sender of the first copy is pruned.
 func (t *plumtree) optimize(e protocol.Env, i int, from protocol.NodeID, notice protocol.Notice) {
 	if t.cfg.threshold == 0 || !t.election.isRoot(e.Now(), notice.Origin) {
 		return

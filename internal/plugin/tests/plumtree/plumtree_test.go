@@ -128,31 +128,37 @@ func longWay(t *testing.T, threshold string) *gossiptest.Network {
 	return net
 }
 
+// Node 12 saves 10 hops by its link to node 1. Then node 11 would save 8 hops by its link to node 12.
 func TestPlumtreeTakesTheShorterPath(t *testing.T) {
 	cases := []struct {
 		threshold string
 		swaps     bool
-	}{{"7", true}, {"10", true}, {"11", false}, {"0", false}}
+	}{{"9", true}, {"10", true}, {"11", false}, {"0", false}}
 	for _, c := range cases {
-		t.Run("threshold "+c.threshold, func(t *testing.T) {
-			net := longWay(t, c.threshold)
-			for i := range 3 {
-				stallLink(net, 12, 1, func() { // the announcement comes last
-					spreadAll(t, net, 1, fmt.Sprint("m", i))
-				})
-			}
-			key := net.Publish(1, "last", 1)
-			net.Elapse(time.Second)
-			if c.swaps {
-				assert.Equal(t, 1, net.Arrivals(12, key)[0].Path.Len()-1)
-				assert.NotContains(t, lazyPeers(net, 12), gossip.NodeID(1))
-				assert.Contains(t, lazyPeers(net, 12), gossip.NodeID(11))
-				assert.Contains(t, lazyPeers(net, 11), gossip.NodeID(12), "the parent was pruned")
-				assert.NotContains(t, lazyPeers(net, 1), gossip.NodeID(12), "the announcer was grafted")
-			} else {
-				assert.Equal(t, 11, net.Arrivals(12, key)[0].Path.Len()-1)
-			}
-		})
+		for _, order := range []string{"first", "last"} {
+			t.Run("threshold "+c.threshold+", announcement "+order, func(t *testing.T) {
+				net := longWay(t, c.threshold)
+				stalled := map[string]gossiptest.Edge{"first": {11, 10}, "last": {12, 1}}[order]
+				for i := range 3 {
+					stallLink(net, stalled[0], stalled[1], func() {
+						net.Publish(1, fmt.Sprint("m", i), 1)
+						net.Elapse(100 * time.Millisecond) // less than graft_timeout
+					})
+				}
+
+				key := net.Publish(1, "last", 1)
+				net.Elapse(time.Second)
+				if c.swaps {
+					assert.Equal(t, 1, net.Arrivals(12, key)[0].Path.Len()-1)
+					assert.NotContains(t, lazyPeers(net, 12), gossip.NodeID(1))
+					assert.Contains(t, lazyPeers(net, 12), gossip.NodeID(11))
+					assert.Contains(t, lazyPeers(net, 11), gossip.NodeID(12), "the parent was pruned")
+					assert.NotContains(t, lazyPeers(net, 1), gossip.NodeID(12), "the announcer was grafted")
+				} else {
+					assert.Equal(t, 11, net.Arrivals(12, key)[0].Path.Len()-1)
+				}
+			})
+		}
 	}
 }
 
