@@ -1,0 +1,347 @@
+package report
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/model/measure"
+	"gossip/internal/model/settings"
+	"gossip/internal/plugin/catalog"
+	"gossip/internal/study/experiment"
+	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
+)
+
+// TestLaws checks the laws of doc/reference/simulator.md for each protocol and membership of the catalog, with and
+// without loss. By itself it takes a few of these cases, and TestLongLaws takes the others.
+//
+// Each case names its protocol, its topology and its number of runs. A sweep chooses one default of these for all rows,
+// so that the rows can be compared, and its heading names the choice.
+func TestLaws(t *testing.T) {
+	t.Parallel()
+	const quickCases = 3
+	cases := drawLawCases()
+	for _, i := range testenv.Cases(t, quickCases, len(cases)) {
+		c := cases[i]
+		t.Run(c.String(), func(t *testing.T) {
+			t.Parallel()
+			t.Run("metrics and formats change no other metric", c.checkChoiceOfMetrics)
+			t.Run("a row equals its runs alone", c.checkRowOfSweep)
+			t.Run("neutral settings change nothing", c.checkNeutralSettings)
+			t.Run("names and numbers change nothing", c.checkNamesAndNumbers)
+			t.Run("all commands use the same parameters", c.checkParamsOfCommands)
+		})
+	}
+}
+
+func TestLongLaws(t *testing.T) {
+	testenv.Long(t)
+	t.Run("TestLaws", TestLaws)
+}
+
+// A lawCase is a network for which the laws must hold.
+type lawCase struct {
+	protocol   gossip.ProtocolInfo
+	membership gossip.MembershipInfo
+	loss       string
+}
+
+// lawNodes is the size of the networks. All IDs have one digit, because the size of a packet depends on their digits.
+const lawNodes = 9
+
+// drawLawCases returns all cases that the simulator accepts, in a random but fixed order.
+func drawLawCases() (cases []lawCase) {
+	for _, protocol := range catalog.Protocols() {
+		for _, membership := range catalog.Memberships() {
+			for _, loss := range []string{"0", "20%"} {
+				if c := (lawCase{protocol, membership, loss}); c.accepts("") {
+					cases = append(cases, c)
+				}
+			}
+		}
+	}
+
+	const seed = 5
+	rand.New(rand.NewPCG(seed, 0)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
+	return cases
+}
+
+func (c lawCase) String() string {
+	return fmt.Sprintf("%s with %s and loss %s", c.protocol.Name, c.membership.Name, c.loss)
+}
+
+// words returns the arguments of the case, without --runs. A further flag replaces the case's flag of the same name.
+func (c lawCase) words(further string) []string {
+	own := map[string]string{"--protocol": c.protocol.Name, "--membership": c.membership.Name, "--seed": "1"}
+	if c.loss != "0" {
+		own["--loss"] = c.loss
+	}
+
+	words := strings.Fields(further)
+	if c.protocol.Learns() { // the default of 100 cycles would take half of the time of the test
+		own["--until"] = "5s"
+		if slices.Contains(words, "--synchronous") {
+			own["--until"] = "5"
+		}
+	}
+	if !slices.Contains(words, "file") {
+		words = append([]string{"random-regular", "4"}, words...)
+		own["-n"] = fmt.Sprint(lawNodes)
+	}
+	for _, flag := range slices.Sorted(maps.Keys(own)) {
+		if !slices.Contains(words, flag) {
+			words = append(words, flag, own[flag])
+		}
+	}
+	return words
+}
+
+// accepts reports whether the simulator accepts the case with further flags.
+func (c lawCase) accepts(further string) bool {
+	sweep, err := scenario.Parse(c.words(further)...)
+	return err == nil && sweep.CheckMetrics() == nil
+}
+
+func (c lawCase) design(t *testing.T, further string) *experiment.Design {
+	t.Helper()
+	d, err := experiment.ParseDesign(c.words(further)...)
+	require.NoError(t, err, further)
+	return d
+}
+
+func (c lawCase) simulate(t *testing.T, further string) *Report {
+	t.Helper()
+	return reportOf(t, c.design(t, further))
+}
+
+const (
+	exactly = "--runs 2 "                     // for comparing each value of each run
+	inMeans = "--runs 30 --metrics end_time " // for comparing means; the runs have the usual metrics anyway
+)
+
+func (c lawCase) checkChoiceOfMetrics(t *testing.T) {
+	all := c.simulate(t, exactly+"--metrics all").Points[0]
+
+	// The output is JSON or CSV unless the design is told otherwise.
+	table, plot := c.design(t, exactly), c.design(t, exactly)
+	table.RequestOnlyTable()
+	figureOf(t, plot)
+	designs := map[string]*experiment.Design{"a table": table, "a plot": plot}
+	for _, flags := range []string{
+		"", "--per run", "--per time", "--per node", "--per message", "--metrics messages,end_time,max_load",
+		"--metrics traffic,duplicates,t_last,coverage", "--metrics messages,end_time,member_bandwidth",
+		"--metrics sent_bytes,lost,member_messages", "--metrics in_degree,view_accuracy", "--metrics node_hours",
+	} {
+		if c.accepts(flags) {
+			designs[flags] = c.design(t, exactly+flags)
+		}
+	}
+
+	for name, d := range designs {
+		r := reportOf(t, d)
+		shown := r.metrics()
+
+		// Observing a membership takes five times as long as spreading a message. So a run that nobody has asked for
+		// that has the values of the shorter time, about which the table warns.
+		if d.Scenario.Metrics == nil && !d.Points[0].Setup.ObservesMembership {
+			shown = slices.DeleteFunc(shown, measure.Metric.NeedsObservation)
+		}
+		assertSameRuns(t, all, r.Points[0], shown, name)
+	}
+
+	// The default number of runs falls in large networks.
+	for _, flags := range []string{"--metrics all", "--metrics messages", "--metrics member_bandwidth"} {
+		if c.accepts(flags) {
+			assert.Equal(t, c.design(t, "-n 400").Runs, c.design(t, "-n 400 "+flags).Runs, flags)
+		}
+	}
+}
+
+func (c lawCase) checkRowOfSweep(t *testing.T) {
+	sweeps := []struct{ flag, other, own string }{
+		{"--loss", "10%", c.loss},
+		{"-n", "6", fmt.Sprint(lawNodes)},
+		{"--membership", otherThan(c.membership.Name, "swim", "static"), c.membership.Name},
+		{"--protocol", otherThan(c.protocol.Name, "antientropy", "hybrid"), c.protocol.Name},
+		{"--messages", "0", "1"},
+		{"--upload", "2KB", "1000GB"},
+	}
+	for _, s := range sweeps {
+		swept, alone := s.flag+" "+s.other+","+s.own, s.flag+" "+s.own
+		if !c.accepts(swept) || !c.accepts(alone) {
+			continue
+		}
+
+		r := c.simulate(t, exactly+alone)
+		row := c.simulate(t, exactly+swept).Points[1]
+		assertSameRuns(t, r.Points[0], row, r.metrics(), swept)
+	}
+}
+
+// otherThan returns the first choice that is not own.
+func otherThan(own string, choices ...string) string {
+	return slices.DeleteFunc(choices, func(choice string) bool { return choice == own })[0]
+}
+
+func (c lawCase) checkNeutralSettings(t *testing.T) {
+	neutral := []string{"--loss " + c.loss, "--duplicate 0", "--processing-delay 0", "--param linger=0"}
+	// With a membership, and for learning, --until is the length of the runs, and no limit.
+	if c.membership.Name == "static" && !c.protocol.Learns() {
+		neutral = append(neutral, "--until 1h")
+	}
+
+	plain := c.simulate(t, exactly)
+	for _, flags := range slices.DeleteFunc(neutral, func(flags string) bool { return !c.accepts(flags) }) {
+		assertSameRuns(t, plain.Points[0], c.simulate(t, exactly+flags).Points[0], plain.metrics(), flags)
+	}
+
+	// These limits change the order of the random draws.
+	type limit struct{ base, flags string }
+	limits := []limit{{"", "--upload 1000GB"}, {"", "--bandwidth 1000GB"}}
+
+	// A connection limit shuffles the timers of a round. That matters if a round is as long as a period of the
+	// membership, because a probe and its timeout then fall into the same round.
+	protocol := plain.Points[0].Setup.Protocol
+	if !protocol.HasMembership() || protocol.RoundLength() < protocol.Period() {
+		limits = append(limits, limit{"--synchronous ", "--connection-limit 1000"})
+	}
+
+	for _, limit := range limits {
+		if !c.accepts(limit.base + limit.flags) {
+			continue
+		}
+
+		without := c.simulate(t, inMeans+limit.base).Points[0]
+		with := c.simulate(t, inMeans+limit.base+limit.flags).Points[0]
+		assert.Equal(t, without.Setup.Protocol.Settings(), with.Setup.Protocol.Settings(), limit.flags)
+		assertSameMeans(t, without, with, limit.flags)
+	}
+}
+
+// withoutRolesByID has the parameters that turn off the rules in which IDs have a meaning. Real nodes need such rules to
+// agree without asking each other.
+var withoutRolesByID = map[string]string{
+	"swim": " --param swim_rings=0", // hashes of the IDs order the rings
+	"phi":  " --param phi_seeds=0",  // the lowest IDs are the seed nodes
+
+	// A hash of two IDs decides which end has dialed a link.
+	"inv": " --param inbound_interval=2s --param inbound_delay=0 --param shared_timer=false",
+}
+
+func (c lawCase) checkNamesAndNumbers(t *testing.T) {
+	ascending := c.numberedFlags(t, func(place int) string { return fmt.Sprint(place) })
+	descending := c.numberedFlags(t, func(place int) string { return fmt.Sprint(lawNodes + 1 - place) })
+	named := c.numberedFlags(t, func(place int) string { return "host-" + string(rune('a'+place)) })
+
+	numbered := c.simulate(t, exactly+ascending)
+	assertSameRuns(t, numbered.Points[0], c.simulate(t, exactly+named).Points[0], numbered.metrics(), "names")
+
+	for _, fanouts := range slices.Compact([]string{"", c.fanoutsOfAllPeers()}) {
+		params := fanouts + withoutRolesByID[c.protocol.Name] + withoutRolesByID[c.membership.Name]
+		if !c.accepts(params) { // the protocol needs the links of the rings
+			continue
+		}
+
+		up := c.simulate(t, inMeans+ascending+params).Points[0]
+		down := c.simulate(t, inMeans+descending+params).Points[0]
+		assertSameMeans(t, up, down, "descending IDs"+params)
+	}
+}
+
+// numberedFlags returns the flags for one network, whose nodes have the places 1 to lawNodes and the given names. The
+// last node is a leaf, and all others are linked to each other. Messages are measured at the first three nodes.
+func (c lawCase) numberedFlags(t *testing.T, nameOf func(place int) string) string {
+	var edges strings.Builder
+	for b := 2; b < lawNodes; b++ {
+		for a := 1; a < b; a++ {
+			fmt.Fprintln(&edges, nameOf(a), nameOf(b))
+		}
+	}
+	fmt.Fprintln(&edges, nameOf(lawNodes-1), nameOf(lawNodes))
+
+	path := filepath.Join(t.TempDir(), "graph.txt")
+	require.NoError(t, os.WriteFile(path, []byte(edges.String()), 0o600))
+
+	flags := "file " + path
+	switch {
+	case c.protocol.SpreadsMessages():
+		flags += fmt.Sprintf(" --among %s,%s,%s --from %s", nameOf(1), nameOf(2), nameOf(3), nameOf(4))
+	case c.protocol.Aggregates():
+		flags += " --values uniform" // by default, the IDs are the values
+	}
+	return flags
+}
+
+// fanoutsOfAllPeers returns the flags that let a node contact all its peers at once.
+func (c lawCase) fanoutsOfAllPeers() (flags string) {
+	for _, p := range slices.Concat(c.protocol.Params, c.membership.FullParams()) {
+		if strings.HasSuffix(p.Name, "fanout") {
+			flags += fmt.Sprintf(" --param %s=%d", p.Name, lawNodes-1)
+		}
+	}
+	return flags
+}
+
+func (c lawCase) checkParamsOfCommands(t *testing.T) {
+	for _, flags := range []string{"", "--upload 1000GB", "--upload 1KB", "--processing-delay 1s"} {
+		words := c.words(flags)
+		simulated := c.design(t, flags).Points[0].Setup.Protocol.Settings()
+
+		run, err := scenario.ParseFor(settings.Run, nil, words...)
+		require.NoError(t, err, flags)
+		assert.Equal(t, simulated, run.Points[0].Setup.Protocol.Settings(), "run %s", flags)
+
+		compare := scenario.New(pflag.NewFlagSet("compare", pflag.ContinueOnError), settings.Compare)
+		require.NoError(t, compare.FlagSet.Parse(words), flags)
+		compare.Topology = compare.FlagSet.Args()
+		compared, err := compare.Single()
+		require.NoError(t, err, flags)
+		assert.Equal(t, simulated, compared.Points[0].Setup.Protocol.Settings(), "compare %s", flags)
+	}
+}
+
+// assertSameRuns asserts that each run of two points has the same end, and the same values of some metrics.
+func assertSameRuns(t *testing.T, want, got Summary, metrics []measure.Metric, change string) {
+	t.Helper()
+	valuesOf := func(p Summary) map[string]any {
+		values := map[string]any{}
+		for _, run := range p.Runs {
+			values[fmt.Sprint("end of run ", run.Number)] = run.End
+			for _, m := range metrics {
+				if value, exists := run.Value(m.Name); exists {
+					values[fmt.Sprint(m.Name, " of run ", run.Number)] = value
+				}
+			}
+		}
+		return values
+	}
+	assert.Equal(t, valuesOf(want), valuesOf(got), change)
+}
+
+// assertSameMeans asserts that the means of two points differ only by chance. The bound is about five standard errors,
+// because the test makes tens of thousands of comparisons.
+func assertSameMeans(t *testing.T, want, got Summary, change string) {
+	t.Helper()
+	const intervals, rounding = 2.5, 1e-3
+	for name, a := range want.Metrics {
+		b := got.Metrics[name]
+		if b == nil || a.CI95 == nil || b.CI95 == nil { // hardly any run has a value
+			continue
+		}
+
+		bound := intervals*math.Hypot(*a.CI95, *b.CI95) + rounding*math.Abs(a.Mean)
+		assert.InDelta(t, a.Mean, b.Mean, bound, "%s with %s", name, change)
+	}
+}
