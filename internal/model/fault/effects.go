@@ -38,6 +38,12 @@ func (t Timeline) HasEffect(e Effects) bool {
 	return slices.ContainsFunc(t, func(c Change) bool { return c.Kind.HasEffect(e) })
 }
 
+// OnlyDegradesLinks reports whether the timeline has no other changes than the beginnings of losses and delays. A run
+// then has no last consequence to wait for.
+func (t Timeline) OnlyDegradesLinks() bool {
+	return !slices.ContainsFunc(t, func(c Change) bool { return !c.Kind.HasEffect(DegradesLinks) })
+}
+
 // MayHaveEffect reports whether a fault of this kind can begin with any of the effects. It considers neither the nodes
 // nor the amount of the fault, so "cut 1 -> 2 by 5%" counts as a full cut. The changes of a timeline are exact.
 func (f Fault) MayHaveEffect(e Effects) bool {

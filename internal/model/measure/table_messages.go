@@ -94,8 +94,8 @@ var metricsOfMessages = [...]Metric{{
 	Measured:   OnRequest,
 }, {
 	Name: "end_time", Family: Effort, Unit: "time", Axis: "until the run ends", Source: common,
-	Definition: "time from the start of the run to its end, without the further time in which a run with messages " +
-		"or writes only observes its membership",
+	Definition: "time from the start of the run to its end, without the further time in which it only observes " +
+		"its membership",
 	Label:      "run duration",
 	Real:       AtEnd,
 	Final:      NeverFinal,

@@ -55,11 +55,11 @@ func (c Config) ObservationTime() time.Duration {
 }
 
 // ObservesAfterEnd reports whether the observation of the membership follows the end of the run. It then counts only
-// for the metrics that need it, so that the costs of messages and writes do not depend on it. Without such work, the
-// observation is the run.
+// for the metrics that need it, so that the others do not depend on it. If a run has no messages, writes or faults to
+// wait for, the observation is the run.
 func (c Config) ObservesAfterEnd() bool {
-	hasWork := len(c.Messages) > 0 || len(c.Writes) > 0
-	return c.ObservesMembership && c.Until == 0 && hasWork
+	hasOwnEnd := len(c.Messages) > 0 || len(c.Writes) > 0 || !c.Faults.OnlyDegradesLinks()
+	return c.ObservesMembership && c.Until == 0 && hasOwnEnd
 }
 
 // PlannedLength returns the minimum time for which the run is expected to last.

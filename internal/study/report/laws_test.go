@@ -83,6 +83,7 @@ func (c lawCase) String() string {
 }
 
 // words returns the arguments of the case, without --runs. A further flag replaces the case's flag of the same name.
+// The value of --fault has underscores in place of spaces.
 func (c lawCase) words(further string) []string {
 	own := map[string]string{"--protocol": c.protocol.Name, "--membership": c.membership.Name, "--seed": "1"}
 	if c.loss != "0" {
@@ -90,6 +91,9 @@ func (c lawCase) words(further string) []string {
 	}
 
 	words := strings.Fields(further)
+	if i := slices.Index(words, "--fault"); i >= 0 {
+		words[i+1] = strings.ReplaceAll(words[i+1], "_", " ")
+	}
 	if c.protocol.Learns() { // the default of 100 cycles would take half of the time of the test
 		own["--until"] = "5s"
 		if slices.Contains(words, "--synchronous") {
@@ -132,20 +136,37 @@ const (
 )
 
 func (c lawCase) checkChoiceOfMetrics(t *testing.T) {
-	all := c.simulate(t, exactly+"--metrics all").Points[0]
+	for _, workload := range []string{"", "--messages 0 ", "--messages 0 --fault crash_2 "} {
+		if c.accepts(workload) {
+			c.checkChoiceOfMetricsWith(t, workload)
+		}
+	}
+
+	// The default number of runs falls in large networks.
+	for _, flags := range []string{"--metrics all", "--metrics messages", "--metrics member_bandwidth"} {
+		if c.accepts(flags) {
+			assert.Equal(t, c.design(t, "-n 400").Runs, c.design(t, "-n 400 "+flags).Runs, flags)
+		}
+	}
+}
+
+// checkChoiceOfMetricsWith compares the runs of a workload with all metrics, and with other choices.
+func (c lawCase) checkChoiceOfMetricsWith(t *testing.T, workload string) {
+	base := exactly + workload
+	all := c.simulate(t, base+"--metrics all").Points[0]
 
 	// The output is JSON or CSV unless the design is told otherwise.
-	table, plot := c.design(t, exactly), c.design(t, exactly)
+	table, plot := c.design(t, base), c.design(t, base)
 	table.RequestOnlyTable()
-	figureOf(t, plot)
+	_, _ = ChooseFigure(plot) // runs without messages may have no default plot
 	designs := map[string]*experiment.Design{"a table": table, "a plot": plot}
 	for _, flags := range []string{
 		"", "--per run", "--per time", "--per node", "--per message", "--metrics messages,end_time,max_load",
 		"--metrics traffic,duplicates,t_last,coverage", "--metrics messages,end_time,member_bandwidth",
 		"--metrics sent_bytes,lost,member_messages", "--metrics in_degree,view_accuracy", "--metrics node_hours",
 	} {
-		if c.accepts(flags) {
-			designs[flags] = c.design(t, exactly+flags)
+		if c.accepts(base + flags) {
+			designs[flags] = c.design(t, base+flags)
 		}
 	}
 
@@ -158,14 +179,7 @@ func (c lawCase) checkChoiceOfMetrics(t *testing.T) {
 		if d.Scenario.Metrics == nil && !d.Points[0].Setup.ObservesMembership {
 			shown = slices.DeleteFunc(shown, measure.Metric.NeedsObservation)
 		}
-		assertSameRuns(t, all, r.Points[0], shown, name)
-	}
-
-	// The default number of runs falls in large networks.
-	for _, flags := range []string{"--metrics all", "--metrics messages", "--metrics member_bandwidth"} {
-		if c.accepts(flags) {
-			assert.Equal(t, c.design(t, "-n 400").Runs, c.design(t, "-n 400 "+flags).Runs, flags)
-		}
+		assertSameRuns(t, all, r.Points[0], shown, workload+name)
 	}
 }
 

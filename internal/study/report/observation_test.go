@@ -20,7 +20,7 @@ func TestOnlyAQuestionAboutTheMembershipMakesARunLonger(t *testing.T) {
 		{swim + "--metrics member_bandwidth", "", true},
 		{swim + "--loss 10% --per time", "", true},
 		{swim + "--loss 10% --messages 0", "crash 3", true},
-		{swim + "--loss 10% --messages 0 --metrics detect_last", "crash 3", true},
+		{swim + "--messages 0 --metrics view_accuracy", slow, true},
 		{swim + "--metrics all", "", true},
 		{swim + "--metrics node_hours --synchronous --protocol push", "", true},
 
@@ -29,6 +29,7 @@ func TestOnlyAQuestionAboutTheMembershipMakesARunLonger(t *testing.T) {
 		{swim + "--metrics coverage,t_last", slow, false},
 		{swim + "--loss 10% --metrics member_idle_bandwidth", "", false},
 		{swim + "--loss 10% --metrics detect_last", "crash 3", false},
+		{swim + "--loss 10% --metrics detect_last --messages 0", "crash 3", false},
 		{swim + "--loss 10% --per message", "", false},
 		{swim + "--loss 10% --until 5s", "", false},
 		{swim + "--messages 0", slow + " for 2s", false},

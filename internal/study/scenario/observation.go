@@ -34,14 +34,20 @@ func (w *Sweep) needsObservation(p Point) bool {
 	}
 
 	switch {
-	case isNamed, s.ShowsAll, p.OnlyRunsMembership():
+	case isNamed, s.ShowsAll, p.isOnlyObserved():
 		return true
 	case s.Metrics != nil:
 		return false
-	case s.HasRows():
+	case s.HasRows() && !p.OnlyRunsMembership():
 		return p.StaysImpaired() && slices.ContainsFunc(w.RowMetrics, measure.Metric.NeedsObservation)
 	}
 	return p.IsObservedByDefault()
+}
+
+// isOnlyObserved reports whether the observation is the whole run; see runspec.Config.ObservesAfterEnd.
+func (p Point) isOnlyObserved() bool {
+	line, _ := p.Setup.Faults.Timeline(p.Setup.Topology.N, 0) // the plan has been validated
+	return p.OnlyRunsMembership() && line.OnlyDegradesLinks()
 }
 
 // namesObservation reports whether a flag names a metric that needs observation.

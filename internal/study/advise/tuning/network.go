@@ -71,7 +71,7 @@ func newNetwork(q Question) (*network, error) {
 			text.Amount(setup.Topology.N, "node"), MinNodes).WithHint("give larger --zone-sizes, or --num-nodes")
 	}
 	if settingsOf(setup.Protocol).Suspicion == 0 {
-		return nil, problem.Usagef("--param suspicion=0: the formulas of the advice need a suspicion timeout").
+		return nil, problem.Usagef("swim_suspicion is 0, but the formulas of the advice need a suspicion timeout").
 			WithHint("use a multiplier of at least 1, or measure 0 with gossip simulate")
 	}
 

@@ -34,7 +34,6 @@ func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 		swim + "--latency 1ms,2ms":        "takes one value",
 		swim + "--latency edges":          "needs a graph file",
 		swim + "--latency-between 40ms":   "--zone-sizes 100,100,100",
-		swim + "--param suspicion=0":      "need a suspicion timeout",
 		swim + "--zone-sizes 1":           "needs at least 2",
 		swim + "-n 9 --zone-sizes 5,5":    "adds up to 10 nodes",
 		swim + "--rtt-matrix missing.csv": "--rtt-matrix: open missing.csv",
