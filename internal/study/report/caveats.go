@@ -48,7 +48,7 @@ func (r *Report) allCaveats() []caveat {
 		metrics: func(m measure.Metric) bool { return m.IsBiasedByMass },
 		applies: func(p Summary, _ string) bool { return p.isBiasedByMass() },
 	}, {
-		text:    "the preset has no protocol for messages, so these spread with the default one",
+		text:    "the preset has no protocol for messages, so the figures of messages are not those of its system",
 		hint:    "gossip presets " + r.design.Scenario.Preset.Name + " says how to measure the system's own gossip",
 		metrics: func(m measure.Metric) bool { return m.HasNeed(settings.Spreading) },
 		applies: func(Summary, string) bool { return hasForeignProtocol(r.design) },

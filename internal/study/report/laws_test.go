@@ -90,8 +90,8 @@ func (c lawCase) checkChoiceOfMetricsWith(t *testing.T, workload string) {
 		r := reportOf(t, d)
 		shown := r.metrics()
 
-		// Observing a membership takes five times as long as spreading a message. So a run that nobody has asked for
-		// that has the values of the shorter time, about which the table warns.
+		// Observing a membership makes a simulation about five times as slow, so the default metrics may do without it.
+		// The metrics that need it then cover the shorter run, and a table that shows them says so.
 		if d.Scenario.Metrics == nil && !d.Points[0].Setup.ObservesMembership {
 			shown = slices.DeleteFunc(shown, measure.Metric.NeedsObservation)
 		}
