@@ -27,7 +27,7 @@ type Selection struct {
 // Protocol is a Selection whose parameters are parsed and valid. Any number of nodes and goroutines can share
 // it. Package catalog builds one from names.
 type Protocol struct {
-	selection Selection
+	selection Selection // the argument of NewProtocol, for WithoutQueues
 
 	info       ProtocolInfo
 	values     param.Values

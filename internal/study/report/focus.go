@@ -124,9 +124,9 @@ func impairsLiveNodes(p scenario.Point) bool {
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.
 func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership().FullView }
 
-// messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. If the user has given
-// no setting about messages, it omits them for a test of a failure detector, and for a system that has no messages. Such
-// runs have a message only because that is the default.
+// messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. If the user has
+// given no setting about messages, it omits them for a test of a failure detector, and for a system that has no
+// messages. Such runs have a message only because that is the default.
 func (r *Report) messageMetrics() []string {
 	d := r.design
 	s := d.Scenario

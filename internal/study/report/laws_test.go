@@ -160,8 +160,8 @@ func (c lawCase) checkNeutralSettings(t *testing.T) {
 	}
 }
 
-// withoutRolesByID has the parameters that turn off the rules in which IDs have a meaning. Real nodes need such rules to
-// agree without asking each other.
+// withoutRolesByID has the parameters that turn off the rules in which IDs have a meaning. Real nodes need such rules
+// to agree without asking each other.
 var withoutRolesByID = map[string]string{
 	"swim": " --param swim_rings=0", // hashes of the IDs order the rings
 	"phi":  " --param phi_seeds=0",  // the lowest IDs are the seed nodes
