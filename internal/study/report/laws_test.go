@@ -225,7 +225,14 @@ func (c lawCase) fanoutsOfAllPeers() (flags string) {
 }
 
 func (c lawCase) checkParamsOfCommands(t *testing.T) {
-	for _, flags := range []string{"", "--upload 1000GB", "--upload 1KB", "--processing-delay 1s"} {
+	for _, flags := range []string{
+		"", "--upload 1000GB", "--upload 1KB", "--processing-delay 1s",
+		"--upload 5KB", "--upload 5KB --messages 5", // one copy takes less than a cycle of rumor, and five take more
+	} {
+		if !c.accepts(flags) {
+			continue
+		}
+
 		words := c.words(flags)
 		simulated := c.design(t, flags).Points[0].Setup.Protocol.Settings()
 

@@ -13,7 +13,9 @@ import (
 // setQueueDefaults turns these features off, unless they are given or copies can wait longer than a cycle.
 func (s *Scenario) setQueueDefaults(setup *Setup, _ Combination) (err error) {
 	messages := setup.messagesAtOnce()
-	if s.Command == settings.Compare && !s.IsGiven("messages") { // its several messages never overlap
+
+	// gossip compare has more messages by default, but must have the parameters of gossip simulate with the same flags.
+	if s.Command == settings.Compare && !s.IsGiven("messages") {
 		messages = 1
 	}
 
@@ -55,17 +57,19 @@ func (s *Setup) longestWait(messages float64) float64 {
 // mostContacts estimates to how many peers the busiest node sends copies in one cycle. These are the peers that it
 // chooses, and those that pull from it. All nodes may pull from a hub.
 func (s *Setup) mostContacts() float64 {
+	others := float64(s.Topology.N - 1)
 	fanout, err := strconv.ParseFloat(s.Protocol.Setting("fanout"), 64)
 	if err != nil { // a user's protocol may send to all peers
-		return float64(s.Topology.N - 1)
+		return others
 	}
+	chosen := min(fanout, others)
 
 	isRegular := s.Topology.Kind == topology.Full || s.Topology.Kind == topology.Random
 	switch {
 	case s.Protocol.Setting(catalog.ModeParam) == "push":
-		return fanout
+		return chosen
 	case isRegular || s.Protocol.HasMembership():
-		return 2 * fanout
+		return 2 * chosen
 	}
-	return float64(s.Topology.N - 1)
+	return chosen + others
 }

@@ -22,6 +22,7 @@ func TestNodesBackOffOnlyWhereCopiesCanWaitLongerThanACycle(t *testing.T) {
 		"--upload 1MB --size 60KB --param backoff=0":      "0",
 		"--upload 1MB --size 60KB --param interval=100ms": "0",
 		"--upload 1MB --size 40KB --param fanout=2":       "4",
+		"--upload 1MB --size 4KB --param fanout=100":      "0",
 		"--upload 2=1MB --size 60KB":                      "4",
 		"--upload 1MB --urgent 50% --urgent-size 60KB":    "4",
 
