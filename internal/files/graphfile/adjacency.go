@@ -21,12 +21,11 @@ func (t *textTable) readSIF() error { return t.readNeighbors(2) }
 
 // readNeighbors reads lines that have a node in field 0, and the neighbors of that node in fields[firstNeighbor:].
 func (t *textTable) readNeighbors(firstNeighbor int) error {
-	headerRecords := 0
-	if t.opts.Header == HeaderYes {
-		headerRecords = 1
+	if t.declaredHeaderRows() > 0 {
+		t.remark("line %d was read as a header", t.sample[0].line)
 	}
 
-	return t.eachRecord(headerRecords, func(r record) error {
+	return t.eachRecord(t.declaredHeaderRows(), func(r record) error {
 		if r.dictionary != "" {
 			return table.Hinted("use --graph-format edgelist", "%s has no dictionaries", t.format.title())
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gossip/internal/base/lazyre"
-	"gossip/internal/files/table"
 )
 
 // A contact list has a time and two nodes in each line, as in the data sets of SocioPatterns. Without a header, only
@@ -55,11 +54,6 @@ func (t *textTable) findContacts() (isAmbiguous bool) {
 	return false
 }
 
-func errContactsOrEdges() error {
-	return table.Hinted("add --node-columns 2,3 if each line has a time and two nodes, or --node-columns 1,2 if it "+
-		"has two nodes and a number", "the first column can have times or nodes")
-}
-
 // countTimestampColumns returns the number of leading columns of timestamps. It returns 0 unless two columns that
 // could be nodes follow them.
 func countTimestampColumns(rows []record) (count int) {
@@ -98,7 +92,7 @@ func likelihoodOfTimes(rows []record) likelihood {
 		return unlikely
 	}
 	times := columnNumbers(rows, 0)
-	selfContacts := countSelfContacts(rows)
+	selfContacts := countLoops(rows, 1)
 	hasManySelfContacts := 100*selfContacts > len(rows) // in more than 1% of the rows
 	if len(times) < len(rows) || hasManySelfContacts {
 		return unlikely
@@ -170,10 +164,10 @@ func examineFirstColumn(rows []record, numbers []float64) firstColumn {
 	return c
 }
 
-// countSelfContacts returns how many rows have the same field in the second and third columns.
-func countSelfContacts(rows []record) (count int) {
+// countLoops returns how many rows have the same field in the columns i and i+1.
+func countLoops(rows []record, i int) (count int) {
 	for _, r := range rows {
-		if r.fields[1] == r.fields[2] {
+		if r.field(i) == r.field(i+1) {
 			count++
 		}
 	}

@@ -52,7 +52,7 @@ func TestContactLists(t *testing.T) {
 		"date and time": {"2024-05-10 08:00:00 1 2\n", "1-2", strings.Replace(timeFirst, "2 and 3", "3 and 4", 1)},
 		"long IDs":      {"1000000001 1000000002 5 6\n", "1000000001-1000000002:5", "ignored the columns from 4 on"},
 	})
-	const doubt, hint = "the first column can have times or nodes", "--node-columns 2,3 if each line has a time"
+	const doubt, hint = "the first column can have times or nodes", "--node-columns 2,3 if it has times"
 	checkRefusals(t, Options{}, map[string]refusalCase{
 		"too few lines": {"20 1 2\n40 2 3\n60 1 3\n", doubt, hint},
 		"many nodes":    {contactList("%d %d %d", 28800, 20, 1, 1, 400, 30), doubt, hint},

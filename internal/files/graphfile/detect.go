@@ -20,7 +20,7 @@ func detect(beginning, path string) Format {
 	switch {
 	case isMatrixMarketBanner(beginning), hasMatrixSize:
 		return MatrixMarket
-	case leadingDigits(text) > 0 && byExtension != AdjacencyList && byExtension != SIF:
+	case leadingDigits(text) > 0 && byExtension != SIF:
 		return "" // of the remaining formats, only a table begins with a number
 	case matches(`^(?i)<(\?xml|!--|!doctype|html|(\w+:)?(graphml|gexf)\b)`):
 		return GraphML // parseXML changes the format to GEXF if the root element says so
@@ -68,8 +68,6 @@ func withoutLeadingComments(text string) string {
 
 func formatOfExtension(path string) Format {
 	formats := map[string]Format{
-		".adjlist": AdjacencyList,
-		".adj":     AdjacencyList,
 		".graphml": GraphML,
 		".gexf":    GEXF,
 		".gml":     GML,

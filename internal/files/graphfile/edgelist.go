@@ -3,7 +3,6 @@ package graphfile
 import (
 	"slices"
 
-	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 	"gossip/internal/files/textfile"
 )
@@ -113,23 +112,9 @@ func (l *edgeList) add(r record) error {
 		return err
 	}
 	if err := l.addEdgeFrom(from, r); err != nil {
-		return l.withShiftHint(r, err)
-	}
-	return l.setDictionary(r.dictionary)
-}
-
-// withShiftHint extends the hint of an error in a record whose nodes may be in other columns than the plan says.
-func (l *edgeList) withShiftHint(r record, err error) error {
-	areColumnsKnown := l.plan.titles != nil || l.opts.NodeColumns != ""
-	if areColumnsKnown || !isWord(r.fields[0]) {
 		return err
 	}
-
-	hint := blanksHint + "; if the nodes are in other columns, choose them with --node-columns"
-	if own := problem.HintOf(err); own != "" {
-		hint += "\notherwise " + own
-	}
-	return table.Hinted(hint, "%v", err)
+	return l.setDictionary(r.dictionary)
 }
 
 // addEdgeFrom adds the target of a record, the edge to that target, and the numbers of the edge.

@@ -1,6 +1,7 @@
 package graphfile
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"slices"
@@ -16,10 +17,36 @@ import (
 // which may contain these characters. So at the first line of any other form, the splitter chooses one separator for
 // the rest of the file.
 type splitter struct {
-	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any white space; 0 until one is chosen
-	columns   int      // the number of columns in the header; 0 unless the first line is certainly a header
-	plainCSV  bool     // there are no tuples, no dictionaries, and no comments after a field
-	fields    []string // the buffer for the fields, which is reused for every line
+	separator     rune     // a tab, a semicolon, a comma, a bar, or a space for any white space; 0 until one is chosen
+	columns       int      // the number of columns in the header; 0 unless the first line is certainly a header
+	plainCSV      bool     // there are no tuples, no dictionaries, and no comments after a field
+	hasBarColumns bool     // bars separate the fields even in a line with spaces
+	fields        []string // the buffer for the fields, which is reused for every line
+}
+
+// examine looks at the columns of the first lines, for the separators that a single line does not show.
+func (s *splitter) examine(lines []string, opts Options) {
+	// Bars can be parts of names, as in "gi|1 gi|2". They separate the fields if a name recurs in the next column.
+	rows, areEquallyWide := splitAll(lines, "|")
+	s.hasBarColumns = overlap(rows, 0, 1) > 0 || (areEquallyWide && overlap(rows, 1, 2) > 0)
+
+	// Several tabs can align a list of IDs. They enclose empty cells if only some cells of a column are empty.
+	rows, areEquallyWide = splitAll(lines, "\t")
+	hasGaps := func(i int) bool { return columnSet(rows, i)[""] && len(columnSet(rows, i)) > 1 }
+	hasEmptyCells := areEquallyWide && len(columnSet(rows, 2)) > 0 && (hasGaps(0) || hasGaps(1))
+	if hasEmptyCells && opts.NodeColumns == "" { // the flag counts the columns of IDs without empty cells
+		s.separator = cmp.Or(s.separator, '\t')
+	}
+}
+
+// splitAll splits lines at every separator. A first line that is shorter, as a header may be, counts as equally wide.
+func splitAll(lines []string, separator string) (rows []record, areEquallyWide bool) {
+	for _, line := range lines {
+		rows = append(rows, record{fields: strings.Split(line, separator)})
+	}
+	least, _ := widths(rows[min(1, len(rows)):])
+	_, most := widths(rows)
+	return rows, least == most
 }
 
 // split returns the fields of a line, without empty ones at the end, and the Python dictionary that follows
@@ -30,7 +57,7 @@ func (s *splitter) split(line string) (fields []string, dictionary string, err e
 		if isCorrectSplit(s.fields, line) {
 			return s.fields, dictionary, nil
 		}
-		s.separator = chooseSeparator(line)
+		s.separator = s.chooseSeparator(line)
 	}
 	s.fields, dictionary, err = s.splitAt(s.fields[:0], line)
 	return s.fields, dictionary, err
@@ -75,8 +102,8 @@ func splitNumbers(fields []string, line string) (_ []string, dictionary string) 
 }
 
 // chooseSeparator returns the first of tab, semicolon, comma and bar that splits the line, or else a space.
-func chooseSeparator(line string) rune {
-	for _, separator := range separatorCandidates(line) {
+func (s *splitter) chooseSeparator(line string) rune {
+	for _, separator := range s.separatorCandidates(line) {
 		trial := splitter{separator: separator}
 		fields, _, err := trial.splitAt(nil, line)
 		if err != nil || len(fields) < 2 {
@@ -93,7 +120,7 @@ func chooseSeparator(line string) rune {
 }
 
 // separatorCandidates returns the separators that are worth trying for a line, by precedence.
-func separatorCandidates(line string) string {
+func (s *splitter) separatorCandidates(line string) string {
 	matches := func(pattern string) bool { return regexp.MustCompile(pattern).MatchString(line) }
 	hasSpace := strings.Contains(strings.TrimSpace(line), " ")
 
@@ -104,7 +131,7 @@ func separatorCandidates(line string) string {
 		return "|"
 	case hasEncodedBlanks(line):
 		return "\t"
-	case hasSpace && !strings.Contains(line, " | "): // in "gi|1 gi|2", the bars are part of the names
+	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // in "gi|1 gi|2", the bars are part of the names
 		return "\t;,"
 	}
 	return "\t;,|"

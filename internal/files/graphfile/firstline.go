@@ -79,7 +79,7 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	switch {
 	case hasSource, hasTarget, isOnlyLine && !h.recognized:
 		return true, nil
-	case !h.recognized && l.spellings.hasNames():
+	case !h.recognized && !h.hasDefaultTitles() && l.spellings.hasNames():
 		err = table.Hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
 			"is not connected to the rest", table.Quote(source), table.Quote(target))
 	case mostFields > len(h.titles):

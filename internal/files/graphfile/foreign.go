@@ -75,9 +75,8 @@ func (t *textTable) isColonListOfIDs() bool {
 		return false
 	}
 
-	neighbors := neighborSets(t.sample)
-	closed, _ := checkNeighbors(neighbors)
-	return neighbors != nil && (closed || !t.sampleIsWholeFile)
+	list := examineAdjacency(t.sample)
+	return list.isClosed || (list.isPossible && !t.sampleIsWholeFile)
 }
 
 func (s signature) matches(beginning, extension string) bool {

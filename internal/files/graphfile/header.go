@@ -19,13 +19,15 @@ type header struct {
 	certain    bool // the record is certainly a header, and not an edge
 }
 
-// newHeader returns the header for the first record, or nil if that record cannot have titles.
-func newHeader(r record, opts Options) *header {
+// newHeader returns the header for the first record, or nil if that record cannot have titles. rows holds the records
+// below it, as far as they are known.
+func newHeader(r record, rows []record, opts Options) *header {
 	if opts.Header == HeaderNo || len(r.fields) < 2 || r.dictionary != "" {
 		return nil
 	}
 	h := &header{line: r.line, titles: r.fields}
-	_, _, h.recognized = findNodeTitles(r.fields)
+	source, target, found := findNodeTitles(r.fields)
+	h.recognized = found
 
 	if opts.Header == HeaderYes {
 		// A header of numbers alone holds counts, or the column numbers of pandas. It is skipped, but gives no titles.
@@ -35,6 +37,15 @@ func newHeader(r record, opts Options) *header {
 		}
 		h.certain = true
 		return h
+	}
+
+	// Titles such as node1 and node2 may be nodes. They are if the rows have one of them, and the other fields too.
+	isTitle := func(field string) bool { return isWord(field) && !rowsHave(rows, field) }
+	if found && !(isTitle(r.fields[source]) && isTitle(r.fields[target])) {
+		isOtherTitle := func(field string) bool {
+			return field != r.fields[source] && field != r.fields[target] && isTitle(field)
+		}
+		h.recognized = slices.ContainsFunc(r.fields, isOtherTitle)
 	}
 
 	hasThirdTitle := h.recognized && len(r.fields) > 2 && !isAnyNumber(r.fields[2])
@@ -51,6 +62,29 @@ func newHeader(r record, opts Options) *header {
 		return nil
 	}
 	return h
+}
+
+// hasColumnNumbers reports whether a record has the titles 0, 1 and so on that pandas gives to unnamed columns. They
+// differ from an edge only above a column of names.
+func hasColumnNumbers(r record, rows []record) bool {
+	isAboveNames := false
+	for i, field := range r.fields {
+		if field != strconv.Itoa(i) {
+			return false
+		}
+		isAboveNames = isAboveNames || hasOnlyWords(rows, i)
+	}
+	return isAboveNames
+}
+
+// hasNeighborTitles reports whether a record has the titles of an adjacency list, such as node and neighbors.
+func hasNeighborTitles(r record) bool {
+	return len(r.fields) == 2 && plainNodeTitle(r.fields[0]) == "" && peersTitle().MatchString(r.fields[1])
+}
+
+// hasDefaultTitles reports whether the titles are those that R gives to unnamed columns.
+func (h *header) hasDefaultTitles() bool {
+	return slices.Contains([]string{"V1 V2", "X1 X2"}, h.titles[0]+" "+h.titles[1])
 }
 
 // choosesTitle reports whether EdgeColumn or NodeColumns names a column by this title, in any case.
@@ -82,6 +116,7 @@ func findNodeTitles(titles []string) (source, target int, found bool) {
 		}
 	}
 
+	isThirdNumber := func(title string) bool { return isInteger(title) && title != "1" && title != "2" }
 	knownPairs := [][2]string{
 		{"source", "target"}, {"source", "destination"}, {"source", "dest"},
 		{"src", "dst"}, {"src", "dest"}, {"src", "tgt"}, {"src", "trg"},
@@ -90,7 +125,8 @@ func findNodeTitles(titles []string) (source, target int, found bool) {
 	}
 	for _, pair := range knownPairs {
 		source, target = slices.Index(plain, pair[0]), slices.Index(plain, pair[1])
-		if source >= 0 && target >= 0 {
+		isSeries := pair[0] == "1" && slices.ContainsFunc(plain, isThirdNumber) // as in node1, node2 and node3
+		if source >= 0 && target >= 0 && !isSeries {
 			return source, target, true
 		}
 	}
@@ -161,6 +197,15 @@ func isTitleOfNumbers(title table.Title) bool {
 // columnHas reports whether some field of a column passes a test.
 func columnHas(rows []record, i int, test func(string) bool) bool {
 	return slices.ContainsFunc(rows, func(r record) bool { return i < len(r.fields) && test(r.fields[i]) })
+}
+
+// hasOnlyWords reports whether a column has words, and no numbers.
+func hasOnlyWords(rows []record, i int) bool {
+	return columnHas(rows, i, isWord) && !columnHas(rows, i, isAnyNumber)
+}
+
+func rowsHave(rows []record, field string) bool {
+	return slices.ContainsFunc(rows, func(r record) bool { return slices.Contains(r.fields, field) })
 }
 
 // A columnPlan says what each column of an edge list holds.

@@ -39,7 +39,6 @@ func TestTheHintNamesTheFlagThatReadsTheFile(t *testing.T) {
 		"two modes, corner": {"who,a,b,c\np,1,0,0\nq,0,1,1\n", "", matrix, "a-p:1 | b-q:1 | c-q:1"},
 		"two modes, gaps":   {",a,b,c\np,1,,\nq,,1,1\n", "", matrix, "a-p:1 | b-q:1 | c-q:1"},
 		"two nodes":         {"0 1\n1 0\n0 1\n", "", edgeList, "0-1"},
-		"empty diagonal":    {",1,1\n1,,0\n1,0,\n", matrix, noHeader, "1-2:1 | 1-3:1"},
 		"numbered columns":  {"7 8\n0 1\n1 0\n", matrix, header, "7-8:1"},
 
 		"text after chosen columns": {"x,a,b,1\nx,b,c,\\N\n", "--node-columns 2,3", noNumbers, "a-b | b-c"},
@@ -86,15 +85,15 @@ func TestBinaryTablesThatNeedEditing(t *testing.T) {
 		"wide":           {"1 0 1 0 0\n0 1 1 0 1\n", err, hint},
 		"two rows":       {"1 0 1\n0 1 1\n", err, hint},
 		"two columns":    {"p,1,0\nq,0,1\nr,1,1\n", err, hint},
-		"only titles":    {"a,b\n1,0\n0,1\n1,1\n", err, hint},
 		"only labels":    {"p,1,0,1\nq,0,1,1\n", err, hint},
 		"numbered rows":  {"id,a,b,c\n1,1,0,1\n2,0,1,1\n", err, hint},
 		"both numbered":  {",1,2,3\n1,1,0,1\n2,0,1,1\n", err, hint},
 		"days as labels": {"2020-01-01,1,0,1\n2020-01-02,0,1,1\n", err, hint},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{
-		"row of totals":     {",a,b,c\np,1,0,1\nq,0,1,1\ntotal,1,1,2\n", err, ""},
-		"column of remarks": {",a,b,c,note\np,1,0,1,new\nq,0,1,1,old\n", err, ""},
+		"two columns and titles": {"a,b\n1,0\n0,1\n1,1\n", `only the nodes "1", "0"`, "a square matrix"},
+		"row of totals":          {",a,b,c\np,1,0,1\nq,0,1,1\ntotal,1,1,2\n", err, ""},
+		"column of remarks":      {",a,b,c,note\np,1,0,1,new\nq,0,1,1,old\n", err, ""},
 	})
 	checkRefusals(t, Options{Format: Matrix, Header: HeaderYes}, map[string]refusalCase{
 		"with the flags": {"a,b\n1,0\n0,1\n1,1\n", "3 rows, but 2 columns", "give it as many rows as columns"},

@@ -9,119 +9,87 @@ import (
 
 // chooseLayout sets the format of a table, unless the format is already known.
 func (t *textTable) chooseLayout() error {
-	if t.format != "" {
-		return nil
-	}
+	knowsColumns := t.hints.konect || t.opts.NodeColumns != "" || t.hasNodeTitles()
+	hasEdgeColumn := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
+	shape, isMatrix := t.findMatrix()
 
-	hasEdgeColumnOption := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
 	switch {
-	case t.hints.konect, t.opts.NodeColumns != "", t.hasNodeTitles():
+	case t.format == EdgeList && !knowsColumns:
+		t.mayHaveTimes = t.findContacts()
+	case t.format != "":
+	case knowsColumns:
 		t.format = EdgeList
-	case t.mayHaveTimes && !t.isMatrix():
-		t.format = EdgeList // without a header, planUntitled then asks whether the first column has times
 	case t.hints.adjacency, t.hasColons, t.isMultiline():
 		t.format = AdjacencyList
-	case hasEdgeColumnOption:
-		t.format = EdgeList
-	case t.isMatrix():
+	case t.hasAdjacencyExtension() && !shape.hasEmptyDiagonal() && t.fitsAdjacency(isMatrix):
+		t.format = AdjacencyList
+	case isMatrix && !hasEdgeColumn:
 		t.format = Matrix
-		if !t.isBinaryMatrix() {
-			return table.Hinted("pass round-trip times with --rtt-matrix FILE or latencies with --latency-matrix "+
-				"FILE, and choose a topology such as full; if each number other than 0 is an edge, add "+
-				"--graph-format matrix", "the file is a matrix of numbers, not a list of edges")
-		}
-		t.remark("each 1 is an edge")
-	case hasRelationColumn(t.sample):
-		t.format = EdgeList // planUntitled refuses the relation column, with a hint
+		return t.checkMatrix(shape)
 	default:
 		t.format = EdgeList
-		return t.detectAdjacencyList()
+		t.mayHaveTimes = t.findContacts()
+		if !t.beginsWithTimes && !hasEdgeColumn {
+			return t.detectAdjacencyList()
+		}
 	}
 	return nil
 }
 
-// widths returns the smallest and the largest number of fields.
-func widths(records []record) (least, most int) {
-	for i, r := range records {
-		most = max(most, len(r.fields))
-		if i == 0 || len(r.fields) < least {
-			least = len(r.fields)
-		}
+func (t *textTable) hasAdjacencyExtension() bool {
+	return t.extension == ".adj" || t.extension == ".adjlist"
+}
+
+// fitsAdjacency reports whether the content leaves the choice of an adjacency list to the extension.
+func (t *textTable) fitsAdjacency(isMatrix bool) bool {
+	rows := t.sample[1:] // the first line may have titles or counts
+	if least, most := widths(rows); least < most && !isMatrix {
+		return true
 	}
-	return least, most
+
+	recurs := func(field string) bool { return rowsHave(rows, field) }
+	isAloneOnTop := len(rows) > 0 && !slices.ContainsFunc(t.sample[0].fields, recurs)
+	mayHaveTitles := t.header != nil && t.opts.Header == "" && isAloneOnTop
+	return examineAdjacency(t.sample[t.declaredHeaderRows():]).isPossible && !mayHaveTitles
 }
 
 // detectAdjacencyList checks whether a table that t.format calls an edge list is really an adjacency list. If so, it
 // changes t.format. It returns an error if the table can be read both ways.
 func (t *textTable) detectAdjacencyList() error {
-	records := t.sample
-	if t.opts.Header == HeaderYes {
-		records = records[1:]
-	}
-
-	least, most := widths(records)
-	if most < 3 {
+	rows := t.sample[t.declaredHeaderRows():]
+	least, most := widths(rows)
+	list := examineAdjacency(rows)
+	if most < 3 || !list.isPossible {
 		return nil
 	}
-	neighbors := neighborSets(records)
-	if neighbors == nil { // the table cannot be an adjacency list
+	first := rows[0].fields[0]
+	hasIDs := isInteger(first)
+	if !hasIDs && !isWord(first) { // only the extension makes fractions nodes
 		return nil
 	}
 
-	signs := adjacencySigns{ragged: least < most, hasIDs: isInteger(records[0].fields[0]), hasLoneNode: least == 1}
-	if t.sampleIsWholeFile {
-		signs.closed, signs.symmetric = checkNeighbors(neighbors)
-	}
-	if !signs.closed && t.hasLineOfCounts() { // the counts explain why the lines differ in length
-		return nil
-	}
-	if most == 3 {
-		return t.checkThreeColumns(records, signs)
-	}
-	return t.chooseWideLayout(records, signs)
-}
+	isRagged := least < most
+	isLong := !t.sampleIsWholeFile
+	isClosed, isSymmetric := list.isClosed && !isLong, list.isSymmetric && !isLong
+	thirdMayBeWeight := hasIDs && most == 3
 
-// adjacencySigns holds the properties of a table that suggest an adjacency list.
-type adjacencySigns struct {
-	ragged      bool // the lines have different numbers of fields
-	hasIDs      bool // the fields are integers instead of names
-	hasLoneNode bool // some line has a single field
-
-	// Only the whole file can show these properties. They are false if the file is longer than the sample.
-	closed    bool // every neighbor has its own line
-	symmetric bool // every neighbor has its own line, which lists the node in return
-}
-
-// chooseWideLayout is detectAdjacencyList for a table in which some line has more than three fields.
-func (t *textTable) chooseWideLayout(records []record, signs adjacencySigns) error {
-	isLongRaggedListOfIDs := signs.ragged && signs.hasIDs && !t.sampleIsWholeFile
-	isAdjacencyList := signs.symmetric || (signs.ragged && signs.closed) || isLongRaggedListOfIDs
-	mayBeAdjacencyList := signs.ragged || signs.closed || !t.sampleIsWholeFile
+	// In a list whose lines are equally long, no node has more neighbors than a line has fields.
+	hasFewThirdFields := len(columnSet(rows, 2))*most < len(rows)
+	hasStrongSigns := (isClosed && least == 1) || (isSymmetric && len(rows) > 3)
 
 	switch {
-	case isAdjacencyList:
+	case !isClosed && (t.hasLineOfCounts() || hasRelationColumn(t.sample)):
+	case !thirdMayBeWeight && (isSymmetric || (isRagged && isClosed) || (isRagged && isLong && hasIDs)):
 		t.format = AdjacencyList
 		t.doubt("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
-	case !signs.ragged && hasCommonThirdField(records): // the table stays an edge list, with weights
-	case mayBeAdjacencyList:
+	case !isRagged && countLoops(rows, 0) > 0 && hasIndexColumn(rows): // checkFirstColumn refuses the table
+	case thirdMayBeWeight && hasStrongSigns && !isSimpleEdgeList(rows):
 		return errAdjacencyOrEdges()
-	}
-	return nil
-}
-
-// checkThreeColumns is detectAdjacencyList for a table whose longest lines have three fields. It never changes
-// t.format, so the table stays an edge list with weights. If the table could also be an adjacency list, it adds a
-// remark. If the signs of that are strong, it returns an error instead, unless the table is a simple edge list.
-func (t *textTable) checkThreeColumns(records []record, signs adjacencySigns) error {
-	hasStrongSigns := (signs.closed && signs.hasLoneNode) || (signs.symmetric && len(records) > 3)
-	if hasStrongSigns && !isSimpleEdgeList(records) {
-		return errAdjacencyOrEdges()
-	}
-
-	thirdMayBeNeighbor := signs.ragged && signs.hasIDs && (!t.sampleIsWholeFile || thirdFieldsAreNodes(records))
-	if hasStrongSigns || signs.symmetric || thirdMayBeNeighbor {
+	case thirdMayBeWeight && (isRagged || isSymmetric):
 		t.doubt("the third column has the numbers of the edges (if it has further neighbors, add " +
 			"--graph-format adjlist)")
+	case most > 3 && !t.mayHaveTimes && (isRagged || ((isClosed || isLong) && !hasFewThirdFields)):
+		return errAdjacencyOrEdges()
 	}
 	return nil
 }
@@ -132,112 +100,53 @@ func errAdjacencyOrEdges() error {
 	return table.Hinted(hint, "the file can be an adjacency list, or an edge list with further columns")
 }
 
-// checkNeighbors reports whether an adjacency list is closed, and whether it is symmetric; see adjacencySigns.
-func checkNeighbors(neighbors map[string]map[string]bool) (closed, symmetric bool) {
-	symmetric = true
-	for node, set := range neighbors {
-		for other := range set {
-			if neighbors[other] == nil {
-				return false, false
-			}
-			if !neighbors[other][node] {
-				symmetric = false
-			}
-		}
-	}
-	return true, symmetric
+// An adjacency describes the graph that records give as an adjacency list.
+type adjacency struct {
+	isPossible  bool // no node has two lines or a neighbor twice, and the fields are all IDs, fractions or names
+	isClosed    bool // every neighbor has its own line
+	isSymmetric bool // every neighbor has its own line, which lists the node in return
 }
 
-// neighborSets reads records as an adjacency list, and returns the neighbors of each node. It returns nil if a node
-// would have two lines or the same neighbor twice, or if the fields are neither all IDs nor all names.
-func neighborSets(records []record) map[string]map[string]bool {
-	isNode := isWord
-	if isInteger(records[0].fields[0]) {
-		isNode = isInteger
+func examineAdjacency(records []record) adjacency {
+	isUnlikeFirst := func(field string) bool {
+		first := records[0].fields[0]
+		return field == "" || isInteger(field) != isInteger(first) || isWord(field) != isWord(first)
 	}
 
-	sets := make(map[string]map[string]bool)
+	hasLine := columnSet(records, 0)
+	isListed := make(map[[2]string]bool) // by node and neighbor
 	for _, r := range records {
-		node := r.fields[0]
-		if !isNode(node) || sets[node] != nil || r.dictionary != "" {
-			return nil
+		if len(hasLine) < len(records) || r.dictionary != "" || slices.ContainsFunc(r.fields, isUnlikeFirst) {
+			return adjacency{}
 		}
-
-		set := make(map[string]bool)
 		for _, neighbor := range r.fields[1:] {
-			if !isNode(neighbor) || set[neighbor] {
-				return nil
+			pair := [2]string{r.fields[0], neighbor}
+			if isListed[pair] {
+				return adjacency{}
 			}
-			set[neighbor] = true
+			isListed[pair] = true
 		}
-		sets[node] = set
 	}
-	return sets
+
+	a := adjacency{isPossible: true, isClosed: true, isSymmetric: true}
+	for pair := range isListed {
+		a.isClosed = a.isClosed && hasLine[pair[1]]
+		a.isSymmetric = a.isSymmetric && isListed[[2]string{pair[1], pair[0]}]
+	}
+	return a
 }
 
-// isSimpleEdgeList reports whether records of up to three fields are a simple graph with positive IDs and
-// weights. Exported graphs have this form, so checkThreeColumns never refuses such records.
+// isSimpleEdgeList reports whether records that begin with different IDs are a graph without the number 0, without
+// self-loops and without repeated edges. Exported graphs have this form, so it is never refused.
 func isSimpleEdgeList(records []record) bool {
-	weights := make(map[[2]int]int)
+	targets := make(map[string]string) // by source
 	for _, r := range records {
-		numbers := [3]int{0, 0, 1} // the weight is 1 if the record has none
-		for i, field := range r.fields {
-			numbers[i], _ = strconv.Atoi(field)
-			if numbers[i] < 1 {
-				return false
-			}
-		}
-
-		source, target, weight := numbers[0], numbers[1], numbers[2]
-		edge := [2]int{min(source, target), max(source, target)}
-		earlierWeight, isRepeated := weights[edge]
-		if source == target || (isRepeated && earlierWeight != weight) {
-			return false
-		}
-		weights[edge] = weight
-	}
-	return true
-}
-
-// hasCommonThirdField reports whether most records have the same third field, as is common with ratings and weights.
-// The records must be equally long.
-//
-// The common field must also occur more often than a record has fields. This rules out an adjacency list: there, each
-// node has fewer neighbors than a record has fields, and occurs only in the lines of these neighbors.
-func hasCommonThirdField(records []record) bool {
-	counts := make(map[string]int)
-	for _, r := range records {
-		third := r.fields[2]
-		counts[third]++
-		if counts[third] > max(len(records)/2, len(r.fields)) {
-			return true
-		}
-	}
-	return false
-}
-
-// thirdFieldsAreNodes reports whether each third field could be the ID of a neighbor of the node in the first field.
-func thirdFieldsAreNodes(records []record) bool {
-	nodes := make(map[string]bool)
-	for _, r := range records {
-		for _, field := range r.fields[:min(len(r.fields), 2)] {
-			nodes[field] = true
-		}
-	}
-
-	for _, r := range records {
-		if len(r.fields) < 3 {
-			continue
-		}
-		third := r.fields[2]
-		id, _ := strconv.Atoi(third)
-		maxNodes := len(nodes) + len(records) // the number of nodes if every third field added one
-		isTooLarge := !nodes[third] && id > maxNodes
-		if third == r.fields[0] || isTooLarge {
+		targets[r.fields[0]] = r.field(1)
+		if targets[r.field(1)] == r.fields[0] {
 			return false
 		}
 	}
-	return true
+	return !rowsHave(records, "0")
 }
 
 // isWord reports whether a field is neither a number nor a missing value.
@@ -254,7 +163,7 @@ func (t *textTable) isMultiline() bool {
 	return len(first.fields) == 2 && first.dictionary == "" && slices.ContainsFunc(t.sample, isNeighborLine)
 }
 
-// firstColumnCountsFrom reports whether there are at least three records, and their first fields are start, start+1
+// firstColumnCountsFrom reports whether there are at least two records, and their first fields are start, start+1
 // and so on.
 func firstColumnCountsFrom(records []record, start int) bool {
 	for i, r := range records {
@@ -262,5 +171,16 @@ func firstColumnCountsFrom(records []record, start int) bool {
 			return false
 		}
 	}
-	return len(records) >= 3
+	return len(records) >= 2
+}
+
+// widths returns the smallest and the largest number of fields.
+func widths(records []record) (least, most int) {
+	for i, r := range records {
+		most = max(most, len(r.fields))
+		if i == 0 || len(r.fields) < least {
+			least = len(r.fields)
+		}
+	}
+	return least, most
 }

@@ -25,12 +25,13 @@ func (t *textTable) checkPlausible(readErr error) error {
 	}
 	return cmp.Or(
 		t.checkForeign(),
-		t.checkBinaryTable(),
+		t.checkCells(),
 		t.checkPeerLists(),
 		t.checkFractions(),
 		readErr,
 		t.checkCounts(),
 		t.checkHasEdges(),
+		t.checkUnsplitLines(),
 	)
 }
 
@@ -60,7 +61,8 @@ func (t *textTable) checkFractions() error {
 // knowsNodeFields reports whether it is certain which fields are nodes: the user has chosen them, the extension names
 // the format, or they are the labels of a matrix.
 func (t *textTable) knowsNodeFields() bool {
-	isNamedByExtension := t.format == formatOfExtension(t.extension)
+	isListOfFractions := t.hasAdjacencyExtension() && t.fraction.text == t.sample[0].fields[0]
+	isNamedByExtension := t.format == SIF || isListOfFractions
 	return t.opts.NodeColumns != "" || isNamedByExtension || t.format == Matrix
 }
 
@@ -95,6 +97,17 @@ func (t *textTable) checkHasEdges() error {
 		return nil
 	}
 	return t.errNoEdges()
+}
+
+// checkUnsplitLines refuses a table with few edges, because the separator of its first line does not split the others.
+func (t *textTable) checkUnsplitLines() error {
+	isUnsplit := func(r record) bool { return len(r.fields) == 1 && !r.quoted && strings.Contains(r.fields[0], " ") }
+	at := slices.IndexFunc(t.sample, isUnsplit)
+	if at < 0 || t.format != AdjacencyList || t.hasColons || 2*len(t.edges) >= t.nodes.len() {
+		return nil
+	}
+	return table.AtLine(t.sample[at].line, table.Hinted("use the same separator in every line; "+blanksHint,
+		"the whole line would be one node, and there are few edges"))
 }
 
 func (b *builder) errNoEdges() error {

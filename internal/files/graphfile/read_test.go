@@ -21,16 +21,10 @@ import (
 // graphText writes the edges and then the nodes without any, by their names or else their IDs. A value follows
 // a colon, that of the other direction a "<", and a weight that differs from the value a slash.
 func graphText(g *Graph) string {
-	node := func(i int32) string {
-		if g.Names != nil && (g.Names[i] != "" || g.IDs == nil) {
-			return g.Names[i]
-		}
-		return fmt.Sprint(g.IDs[i])
-	}
 	var parts []string
 	hasEdge := make([]bool, g.Nodes)
 	for k, e := range g.Edges {
-		text := node(e[0]) + "-" + node(e[1])
+		text := nodeText(g, e[0]) + "-" + nodeText(g, e[1])
 		hasEdge[e[0]], hasEdge[e[1]] = true, true
 		if g.Values != nil && !math.IsNaN(g.Values[k]) {
 			text += fmt.Sprint(":", g.Values[k])
@@ -47,10 +41,18 @@ func graphText(g *Graph) string {
 	}
 	for i := range g.Nodes {
 		if !hasEdge[i] {
-			parts = append(parts, node(int32(i)))
+			parts = append(parts, nodeText(g, int32(i)))
 		}
 	}
 	return strings.Join(parts, " | ")
+}
+
+// nodeText returns the name of a node, or else its ID.
+func nodeText(g *Graph, i int32) string {
+	if g.Names != nil && (g.Names[i] != "" || g.IDs == nil) {
+		return g.Names[i]
+	}
+	return fmt.Sprint(g.IDs[i])
 }
 
 type graphCase struct{ text, graph, remarks string }

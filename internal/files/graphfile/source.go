@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 
 	"gossip/internal/files/table"
 )
@@ -66,4 +68,16 @@ func (w watcher) Read(p []byte) (int, error) {
 		s.failure = err
 	}
 	return n, err
+}
+
+// firstLines returns the complete lines of the beginning, except for blank lines and comments.
+func (s *source) firstLines() []string {
+	lines := strings.Split(s.beginning, "\n")
+	if len(s.beginning) == beginningSize {
+		lines = lines[:len(lines)-1]
+	}
+	return slices.DeleteFunc(lines, func(line string) bool {
+		line = strings.TrimSpace(line)
+		return line == "" || beginsComment(line)
+	})
 }

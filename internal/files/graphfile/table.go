@@ -3,7 +3,6 @@ package graphfile
 import (
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -20,8 +19,9 @@ type textTable struct {
 	sampleIsWholeFile bool
 	header            *header // the first record, if it may be a header
 
-	hints     commentHints
-	hasColons bool // a colon follows the first node of each line
+	hints          commentHints
+	hasColons      bool // a colon follows the first node of each line
+	colonSeparator rune // see chooseColonSeparator
 
 	// mayHaveTimes is set if it is ambiguous whether the first column has times or nodes; see findContacts.
 	mayHaveTimes bool
@@ -64,6 +64,7 @@ func (t *textTable) read() error {
 	if t.format == SIF && strings.Contains(t.src.beginning, "\t") {
 		t.splitter.separator = '\t'
 	}
+	t.splitter.examine(t.src.firstLines(), t.opts)
 	if err := t.readSample(); err != nil {
 		return err
 	}
@@ -71,9 +72,7 @@ func (t *textTable) read() error {
 		return nil
 	}
 
-	if t.hasUnknownNodeColumns() {
-		t.mayHaveTimes = t.findContacts()
-	}
+	t.settleHeader()
 	if err := t.chooseLayout(); err != nil {
 		return err
 	}
@@ -107,16 +106,16 @@ func (t *textTable) readRecords() error {
 	}
 }
 
-// hasUnknownNodeColumns reports whether the table may be an edge list in which neither the file nor a flag says which
-// columns have the nodes.
-func (t *textTable) hasUnknownNodeColumns() bool {
-	mayBeEdgeList := (t.format == "" || t.format == EdgeList) && !t.hints.adjacency && !t.hasColons
-	knowsNodeColumns := t.opts.NodeColumns != "" || t.hints.konect || t.hasNodeTitles()
-	return mayBeEdgeList && !knowsNodeColumns
-}
-
 // hasNodeTitles reports whether the first record has known titles for the columns of the nodes.
 func (t *textTable) hasNodeTitles() bool { return t.header != nil && t.header.recognized }
+
+// declaredHeaderRows returns 1 if the flag or settleHeader says that the first record is a header, and otherwise 0.
+func (t *textTable) declaredHeaderRows() int {
+	if t.opts.Header == HeaderYes {
+		return 1
+	}
+	return 0
+}
 
 // readPreamble skips a line such as "sep=;", and the titles above a header that names the columns of the nodes.
 func (t *textTable) readPreamble() error {
@@ -172,13 +171,22 @@ func (t *textTable) readSample() error {
 // setHeader sets t.header from the first record. If that is certainly a header, it also configures the splitter for
 // the following lines.
 func (t *textTable) setHeader(first record) {
-	t.header = newHeader(first, t.opts)
+	t.header = newHeader(first, nil, t.opts)
 	if t.header != nil && t.header.certain {
 		t.splitter.columns = len(t.header.titles)
 
 		// Columns such as source_label hold free text, in which parentheses, braces and # have no special meaning.
 		t.splitter.plainCSV = t.header.hasNodeAttributes() && t.splitter.separator != ' '
 	}
+}
+
+// settleHeader examines the first record again, now that the sample shows the rows below it.
+func (t *textTable) settleHeader() {
+	first, rows := t.sample[0], t.sample[1:]
+	if t.opts.Header == "" && (hasColumnNumbers(first, rows) || hasNeighborTitles(first)) {
+		t.opts.Header = HeaderYes
+	}
+	t.header = newHeader(first, rows, t.opts)
 }
 
 // eachRecord skips the first skip records of the file, and calls add for each of the others. The skipped records must
@@ -284,7 +292,7 @@ func (t *textTable) split(line string) (fields []string, dictionary string, err 
 	// The first record shows whether the lines have the form "1: 2, 3".
 	mayBeFirstRecord := t.sample == nil && !beginsComment(line)
 	if mayBeFirstRecord && t.opts.Format != EdgeList && strings.Contains(line, ":") {
-		t.hasColons = regexp.MustCompile(`^\s*[\pL\pM\pN_.-]+ ?:(\s*$|\s+[\pL\pN_\[])`).MatchString(line)
+		t.findColons(line)
 	}
 	if t.hasColons {
 		return t.splitAfterColon(line)
@@ -303,23 +311,6 @@ func (t *textTable) split(line string) (fields []string, dictionary string, err 
 		}
 		line += " " + more
 		fields, dictionary, err = t.splitter.split(line)
-	}
-	return fields, dictionary, err
-}
-
-// splitAfterColon splits a line such as "1: 2, 3" or "1: [2, 3]".
-func (t *textTable) splitAfterColon(line string) (fields []string, dictionary string, err error) {
-	withoutSigns := strings.Map(func(r rune) rune {
-		if strings.ContainsRune(":,[]", r) {
-			return ' '
-		}
-		return r
-	}, line)
-
-	fields, dictionary, err = t.splitter.split(withoutSigns)
-	if len(fields) > 0 && !strings.Contains(line, ":") {
-		err = table.Hinted("if the first line is a title, begin it with #; if it is an edge, use "+
-			"--graph-format edgelist", "the first line has a colon after its node, but this line has none")
 	}
 	return fields, dictionary, err
 }

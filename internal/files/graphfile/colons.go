@@ -1,0 +1,90 @@
+package graphfile
+
+import (
+	"strings"
+
+	"gossip/internal/base/lazyre"
+	"gossip/internal/files/table"
+)
+
+// This file splits the lines of an adjacency list such as "1: 2, 3", "1: [2, 3]" or "New York: Oslo, Paris".
+
+// wordAndColon matches a line that certainly belongs to such a list.
+var wordAndColon = lazyre.New(`^\s*[\pL\pM\pN_.-]+ ?:(\s*$|\s+[\pL\pN_\["])`)
+
+// nameAndColon matches a line with any name before its colon. It also matches an edge of a node such as "Act 1: Rome".
+var nameAndColon = lazyre.New(`^\s*("[^"]*"|[^,;\t{:#]+(:\w+)*):(\s*$|\s+[^\d\s]|\s+\d+\.\d+\.)`)
+
+// findColons sets t.hasColons and t.colonSeparator, given the first record.
+func (t *textTable) findColons(firstLine string) {
+	nodes := make(map[string]bool)
+	var lists []string
+	allLinesFit := nameAndColon().MatchString(firstLine)
+	for _, line := range t.src.firstLines() {
+		node, list := cutAtColon(line)
+		mayBeEdge := nodes[node] || isInteger(firstWord(node))
+		allLinesFit = allLinesFit && !mayBeEdge && nameAndColon().MatchString(line)
+		nodes[node] = true
+		lists = append(lists, list)
+	}
+
+	t.hasColons = allLinesFit || wordAndColon().MatchString(firstLine)
+	t.colonSeparator = chooseColonSeparator(nodes, strings.Join(lists, "\n"))
+}
+
+// chooseColonSeparator returns the one separator of the neighbors in lists, or 0 if all separators count.
+func chooseColonSeparator(nodes map[string]bool, lists string) rune {
+	separator := ' '
+	for node := range nodes {
+		if strings.Contains(node, " ") && node[0] != '"' {
+			separator = ','
+		}
+	}
+	if at := strings.IndexAny(lists, ",;|\t"); at >= 0 {
+		separator = rune(lists[at])
+	}
+
+	// A neighbor that only begins with a node shows that the file has several separators, as in "a: b c, d".
+	for neighbor := range strings.FieldsFuncSeq(lists, func(r rune) bool { return r == separator || r == '\n' }) {
+		word := firstWord(neighbor)
+		if isInteger(word) || (nodes[word] && !nodes[strings.TrimSpace(neighbor)]) {
+			return 0
+		}
+	}
+	return separator
+}
+
+// cutAtColon returns the node of a line, and its neighbors without brackets and without a comment.
+func cutAtColon(line string) (node, list string) {
+	line, _, _ = strings.Cut(line, " # ")
+	node, list, found := strings.Cut(strings.Replace(line, ":\t", ": ", 1)+" ", ": ")
+	if !found {
+		node, list, _ = strings.Cut(line, ":")
+	}
+	return strings.TrimSpace(node), strings.Trim(list, " \t[]")
+}
+
+func firstWord(text string) string {
+	text = strings.TrimSpace(text) + " "
+	return text[:strings.IndexAny(text, " \t:,;")]
+}
+
+func (t *textTable) splitAfterColon(line string) (fields []string, dictionary string, err error) {
+	var separated string
+	if t.colonSeparator == 0 {
+		separated = signsToSpaces.Replace(line)
+	} else {
+		node, list := cutAtColon(line)
+		separated = node + string(t.colonSeparator) + list
+		t.splitter.separator = t.colonSeparator
+	}
+
+	fields, dictionary, err = t.splitter.split(separated)
+	if len(fields) > 0 && !strings.Contains(line, ":") {
+		err = table.Hinted("if the first line is a title, begin it with #; if it is an edge, use "+
+			"--graph-format edgelist", "the first line has a colon after its node, but this line has none")
+	}
+	return fields, dictionary, err
+}
+
+var signsToSpaces = strings.NewReplacer(":", " ", ",", " ", ";", " ", "|", " ", "\t", " ", "[", " ", "]", " ")
