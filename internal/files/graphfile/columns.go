@@ -36,7 +36,7 @@ func (l *edgeList) planColumns(rows []record) error {
 	_, _, hasKnownTitles := findNodeTitles(l.plan.titles)
 	l.hasGuessedColumns = !hasKnownTitles && l.opts.NodeColumns == "" && l.plan.ignored != nil
 	if l.hasGuessedColumns && l.header.hasDefaultTitles() && l.plan.ends[0] == 0 && l.opts.Format == "" {
-		return l.checkFirstColumn(rows)
+		return cmp.Or(err, l.checkFirstColumn(rows))
 	}
 	return err
 }
@@ -56,16 +56,16 @@ func (l *edgeList) planUntitled(rows []record) error {
 			return err
 		}
 	}
-	l.hasGuessedColumns = !knowsEnds && least > 3
 
+	l.hasGuessedColumns = !knowsEnds && least > 3
 	if !knowsEnds && l.opts.EdgeColumn == "" {
 		// Without other evidence, a line may have two nodes and a number. It may have more fields if all rows are
-		// equally wide, and if the extra fields cannot be parts of names with spaces.
+		// equally wide.
 		l.maxFields = 3
 		if l.hasLineOfCounts() { // the counts are not one of the rows
 			least, _ = widths(rows[1:])
 		}
-		if least == most && !l.mayHaveSpacesInNames(rows) {
+		if least == most {
 			l.maxFields = max(most, 3)
 		}
 	}
@@ -102,11 +102,4 @@ func (l *edgeList) planNumberColumn(rows []record) error {
 func hasConnectorColumn(rows []record) bool {
 	isOther := func(field string) bool { return !slices.Contains([]string{"-", "--", "->", "<->"}, field) }
 	return !columnHas(rows, 1, isOther)
-}
-
-// mayHaveSpacesInNames reports whether the columns after the second may be parts of names that contain spaces.
-func (l *edgeList) mayHaveSpacesInNames(rows []record) bool {
-	return l.splitter.separator == ' ' && slices.ContainsFunc(rows, func(r record) bool {
-		return len(r.fields) > 2 && isWord(r.fields[0]) && slices.ContainsFunc(r.fields[2:], isWord)
-	})
 }

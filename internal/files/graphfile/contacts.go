@@ -15,15 +15,6 @@ import (
 var timestamp = lazyre.New(`^((\d{4}[-/]\d\d[-/]\d\d|\d\d?[./]\d\d?[./]\d{4})([T ]\d\d?:\d\d.*)?|` +
 	`\d\d?:\d\d:\d\d(\.\d+)?|1\d{9}(\d{3}|\.\d+)?)$`)
 
-// A likelihood says how sure it is that the first column has times.
-type likelihood int
-
-const (
-	unlikely likelihood = iota
-	possible
-	certain
-)
-
 // findContacts detects a contact list. If the lines certainly begin with times, it chooses the next two columns as
 // the nodes. If the first column possibly has times, it reports that the table is ambiguous.
 func (t *textTable) findContacts() (isAmbiguous bool) {
@@ -35,14 +26,11 @@ func (t *textTable) findContacts() (isAmbiguous bool) {
 
 	timeColumns := countTimestampColumns(rows)
 	if timeColumns == 0 {
-		switch likelihoodOfTimes(rows) {
-		case unlikely:
-			return false
-		case possible:
-			return true
-		case certain:
-			timeColumns = 1
+		isPossible, isCertain := hasTimes(rows)
+		if !isCertain {
+			return isPossible
 		}
+		timeColumns = 1
 	}
 
 	// Proceed as if the user had given --node-columns, which counts the columns from 1.
@@ -59,19 +47,13 @@ func (t *textTable) findContacts() (isAmbiguous bool) {
 func countTimestampColumns(rows []record) (count int) {
 	isNoTimestamp := func(field string) bool { return !timestamp().MatchString(field) }
 	least, _ := widths(rows)
-	for count < least {
-		if columnHas(rows, count, isNoTimestamp) {
-			break
-		}
+	for count < least && !columnHas(rows, count, isNoTimestamp) {
 		count++
 	}
 
-	twoColumnsFollow := count+2 <= least
-	if count == 0 || !twoColumnsFollow {
+	nodesFollow := count+2 <= least && !columnHas(rows, count, timestamp().MatchString)
+	if count == 0 || !nodesFollow {
 		return 0
-	}
-	if columnHas(rows, count, timestamp().MatchString) {
-		return 0 // the next column has some timestamps too, so it is not a column of nodes
 	}
 
 	// Long node IDs look like Unix times, so the leading columns may hold the nodes after all. In a contact list, the
@@ -83,85 +65,48 @@ func countTimestampColumns(rows []record) (count int) {
 	return count
 }
 
-// likelihoodOfTimes judges whether the first column has times, although it has plain numbers instead of timestamps.
-// In a contact list, the second and third columns share many nodes, but hardly any line has the same node in both.
-// A column of weights rarely has both properties.
-func likelihoodOfTimes(rows []record) likelihood {
+// hasTimes judges whether the first column has times, although it has plain numbers instead of timestamps. In a
+// contact list, the second and third columns share many nodes, but hardly any line has the same node in both. A column
+// of weights rarely has both properties.
+func hasTimes(rows []record) (isPossible, isCertain bool) {
+	const minRows = 8 // fewer rows can look like contacts by chance
 	least, most := widths(rows)
-	if least != most || least < 3 {
-		return unlikely
-	}
-	times := columnNumbers(rows, 0)
+	times, second, third := columnNumbers(rows, 0), columnNumbers(rows, 1), columnNumbers(rows, 2)
 	selfContacts := countLoops(rows, 1)
 	hasManySelfContacts := 100*selfContacts > len(rows) // in more than 1% of the rows
-	if len(times) < len(rows) || hasManySelfContacts {
-		return unlikely
+	if least != most || least < 3 || len(times) < len(rows) || hasManySelfContacts {
+		return false, false
 	}
 
-	// The two columns of the nodes share values. They are the columns 0 and 1 in an edge list, but 1 and 2 in a contact
-	// list.
-	first := examineFirstColumn(rows, times)
-	overlapAsEdges := overlap(rows, 0, 1)
-	overlapAsContacts := overlap(rows, 1, 2)
+	distinct := len(columnSet(rows, 0))
+	largest := slices.Max(times)
+	isSeries := len(rows) >= minRows && slices.IsSorted(times)
+	isConsecutive := largest-slices.Min(times) < float64(2*distinct)
+	repeatsEdges := countRepeatedPairs(rows, 0) > 0
+
+	// The first column of a sorted edge list ascends too, and its IDs need not occur in the second column. Consecutive
+	// numbers could be such IDs if all rows are different edges of one node, or if they reach the other numbers.
+	others := slices.Concat(second, third)
+	reachesOthers := len(others) > 0 && largest >= slices.Min(others)-1 && largest <= slices.Max(others)+1
+	couldBeIDs := isConsecutive && ((distinct == 1 && !repeatsEdges) || reachesOthers)
+
+	// The two columns of the nodes share values: 0 and 1 in an edge list, but 1 and 2 in a contact list.
+	overlapAsEdges, overlapAsContacts := overlap(rows, 0, 1), overlap(rows, 1, 2)
 	sharesNodes := overlapAsContacts >= 1.0/3 && overlapAsContacts > overlapAsEdges
-	differsFromNodes := !first.couldBeIDs && overlapAsEdges < 0.1 // the first column is unlike the second
+	differsFromNodes := !couldBeIDs && overlapAsEdges < 0.1
 
 	switch {
 	case sharesNodes && differsFromNodes:
 		// Consecutive numbers may also be one side of a bipartite graph. In a contact list, pairs of nodes recur.
 		contactsRecur := 10*countRepeatedPairs(rows, 1) > len(rows) // in more than 10% of the rows
-		couldBeBipartite := first.isConsecutive && !first.isConstant && !contactsRecur
-		if first.isSeries && !couldBeBipartite {
-			return certain
-		}
-		return possible
-
+		couldBeBipartite := isConsecutive && distinct > 1 && !contactsRecur
+		return true, isSeries && !couldBeBipartite
 	case sharesNodes:
-		isUnlikeEdgeList := first.repeatsEdges || !first.couldBeIDs
-		if first.isSeries && selfContacts == 0 && isUnlikeEdgeList {
-			return possible
-		}
-
-	case differsFromNodes:
-		// With few contacts among many nodes, the second and third columns share hardly any node, but their ranges are
-		// similar.
-		second, third := columnNumbers(rows, 1), columnNumbers(rows, 2)
-		if first.isSeries && haveSimilarRanges(second, third) {
-			return possible
-		}
-	}
-	return unlikely
-}
-
-// A firstColumn holds the signs of whether the numbers in the first column are times or node IDs.
-type firstColumn struct {
-	isSeries      bool // the numbers ascend, over too many rows for that to be chance
-	isConstant    bool // all rows have the same number
-	isConsecutive bool // the numbers fill more than half of their range
-	repeatsEdges  bool // if the first two columns were the nodes, some edge would be repeated
-	couldBeIDs    bool // the numbers look like the first IDs of a sorted edge list
-}
-
-// examineFirstColumn examines rows of at least three fields. numbers holds the first field of each row.
-func examineFirstColumn(rows []record, numbers []float64) firstColumn {
-	const minRows = 8 // fewer rows can look like contacts by chance
-	smallest, largest := slices.Min(numbers), slices.Max(numbers)
-	distinct := len(columnSet(rows, 0))
-	c := firstColumn{
-		isSeries:      len(rows) >= minRows && slices.IsSorted(numbers),
-		isConstant:    distinct == 1,
-		isConsecutive: largest-smallest < float64(2*distinct),
-		repeatsEdges:  countRepeatedPairs(rows, 0) > 0,
+		return isSeries && selfContacts == 0 && (repeatsEdges || !couldBeIDs), false
 	}
 
-	// The first column of a sorted edge list ascends too, and its IDs need not occur in the second column. Consecutive
-	// numbers could be such IDs in two cases: all rows are different edges of one node, or the largest number is within
-	// or next to the range of the numbers in the next two columns.
-	isOneHub := c.isConstant && !c.repeatsEdges
-	others := slices.Concat(columnNumbers(rows, 1), columnNumbers(rows, 2))
-	reachesOthers := len(others) > 0 && largest >= slices.Min(others)-1 && largest <= slices.Max(others)+1
-	c.couldBeIDs = c.isConsecutive && (isOneHub || reachesOthers)
-	return c
+	// With few contacts among many nodes, the two columns share hardly any node, but their ranges are similar.
+	return differsFromNodes && isSeries && haveSimilarRanges(second, third), false
 }
 
 // countLoops returns how many rows have the same field in the columns i and i+1.

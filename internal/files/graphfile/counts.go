@@ -1,18 +1,15 @@
 package graphfile
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
+
+	"gossip/internal/files/table"
 )
 
 // counts holds the numbers of nodes and edges that a file declares in a line.
 type counts struct{ line, nodes, edges int }
-
-// A contradiction holds the counts that a file declares, and the numbers of nodes and edges in its other lines.
-type contradiction struct {
-	declared     counts
-	nodes, edges int
-}
 
 // hasLineOfCounts reports whether the form of the first record shows that it has the counts of nodes and edges. For a
 // count of n nodes, the next n records must have another number of fields, and no record may begin with an ID above n.
@@ -37,19 +34,6 @@ func (t *textTable) hasLineOfCounts() bool {
 	return hasSmallerID
 }
 
-// A countsVerdict says what the numbers at the top of an edge list are.
-type countsVerdict int
-
-const (
-	areData          countsVerdict = iota // an edge, or single nodes
-	mayBeRightCounts                      // probably an edge, but the numbers fit the other lines too
-	areRightCounts                        // counts that match the other lines
-	mayBeWrongCounts                      // probably an edge, but perhaps the counts of a file that is incomplete
-	areWrongCounts                        // counts that the other lines contradict
-)
-
-const mismatchDoubt = "line %d was read as an edge; as counts, it would not match the other lines"
-
 // resolveCounts decides whether the held numbers are the counts of the nodes and edges, or data. The held lines are
 // "NODES EDGES", "NODES NODES EDGES", or "NODES" with an optional second line "EDGES".
 func (l *edgeList) resolveCounts(held []record) (isData bool) {
@@ -58,70 +42,52 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 	c.nodes, _ = strconv.Atoi(held[0].fields[0])
 	c.edges, _ = strconv.Atoi(last.fields[len(last.fields)-1])
 
-	var verdict countsVerdict
-	if len(last.fields) == 1 {
-		verdict = l.classifyLoneNumbers(held, c)
-	} else {
-		verdict = l.classifyLine(last, c)
+	// A line with the number n alone could also be the node n, the last of the nodes 1 to n. So the number is a count
+	// only if it does not look like the other nodes: they have names, or the IDs 0 to n-1.
+	isLine := len(last.fields) > 1
+	isUnlikeNodes := !l.hasNode(held[0].fields[0]) && (l.hasNode("0") || l.spellings.hasNames())
+	if !isLine && !(l.nodesMatch(c) && isUnlikeNodes) {
+		return true
 	}
 
-	switch verdict {
-	case areRightCounts:
+	// The count of the nodes may include nodes without edges.
+	hasEdgeCount := isLine || len(held) == 2
+	matches := c.nodes >= l.nodes.len() && (!hasEdgeCount || l.edgesMatch(c))
+
+	switch {
+	case matches && (!isLine || l.isUnlikeEdge(last, c)):
 		l.remark("skipped the counts of nodes and edges in line %d (to read them as data, add --graph-header no)",
 			c.line)
 		if unlisted := c.nodes - l.nodes.len(); unlisted > 0 {
 			l.remark("left out %s that no line names", amount(unlisted, "node"))
 		}
-	case mayBeRightCounts:
+		return false
+	case matches:
 		l.doubt("line %d was read as an edge (if it has the counts of nodes and edges, add --graph-header yes)", c.line)
-	case mayBeWrongCounts:
-		l.doubt(mismatchDoubt, c.line)
-	case areWrongCounts:
-		l.contradiction = &contradiction{declared: c, nodes: l.nodes.len(), edges: len(l.edges)}
-		if l.opts.Format != "" { // checkPlausible accepts the file, so the user needs a warning
-			l.doubt(mismatchDoubt, c.line)
+	case !isLine, l.hasLineOfCounts(), l.endsFarAboveIDs(c):
+		l.doubt("line %d was read as an edge; as counts, it would not match the other lines", c.line)
+		if !isLine || l.hasWrongCounts(last, c) {
+			l.wrongCounts = l.errWrongCounts(c)
 		}
 	}
-	return verdict != areRightCounts
+	return true
 }
 
-// classifyLoneNumbers classifies one or two lines with a single number each. A line with the number n could also be the
-// node n, the last of the nodes 1 to n. So the number is taken as a count only if it does not look like the other
-// nodes: they have names, or the IDs 0 to n-1.
-func (l *edgeList) classifyLoneNumbers(held []record, c counts) countsVerdict {
-	isUnlikeNodes := !l.hasNode(held[0].fields[0]) && (l.hasNode("0") || l.spellings.hasNames())
-
-	switch {
-	case !l.nodesMatch(c) || !isUnlikeNodes:
-		return areData
-	case len(held) == 1 || l.edgesMatch(c):
-		return areRightCounts
+func (l *edgeList) errWrongCounts(c counts) error {
+	ifCorrect := fmt.Sprintf("if line %d is an edge, add --graph-header no", c.line)
+	if len(l.sample[0].fields) == 1 {
+		ifCorrect = "if the first two numbers are nodes, add --graph-header no"
 	}
-	return areWrongCounts
+
+	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; "+ifCorrect,
+		"the file declares %s and %s, but its other lines have %s and %s", amount(c.nodes, "node"),
+		amount(c.edges, "edge"), amount(l.nodes.len(), "node"), amount(len(l.edges), "edge"))
+	return table.AtLine(c.line, err)
 }
 
-// classifyLine classifies a line with both numbers.
-func (l *edgeList) classifyLine(r record, c counts) countsVerdict {
-	switch {
-	case l.hasRightCounts(r, c):
-		return areRightCounts
-	case l.mayHaveRightCounts(c):
-		return mayBeRightCounts
-	case l.hasWrongCounts(r, c):
-		return areWrongCounts
-	case l.mayHaveWrongCounts(c):
-		return mayBeWrongCounts
-	}
-	return areData
-}
-
-// hasRightCounts reports whether the numbers match the other lines, and their line is unlike an edge. Such a line has
-// another form than the others, or would add a self-loop or a node that no other line has.
-func (l *edgeList) hasRightCounts(r record, c counts) bool {
-	if !l.mayHaveRightCounts(c) {
-		return false
-	}
-
+// isUnlikeEdge reports whether a line of numbers has another form than the other lines, or would add a self-loop or a
+// node that no other line has.
+func (l *edgeList) isUnlikeEdge(r record, c counts) bool {
 	// If the larger number is the next unused ID, the line may well be an edge to one more node.
 	isNextID := max(c.nodes, c.edges) == l.nodes.len()+1 && !l.hasNode("0")
 	if isNextID && !l.nodesMatch(c) {
@@ -130,12 +96,6 @@ func (l *edgeList) hasRightCounts(r record, c counts) bool {
 
 	wouldAddLoop := r.fields[0] == r.fields[1]
 	return l.hasLineOfCounts() || wouldAddLoop || !l.hasBothAsNodes(r)
-}
-
-// mayHaveRightCounts reports whether the numbers match the other lines. The count of the nodes may include nodes
-// without edges.
-func (l *edgeList) mayHaveRightCounts(c counts) bool {
-	return c.nodes >= l.nodes.len() && l.edgesMatch(c)
 }
 
 // hasWrongCounts reports whether numbers that do not match the other lines are counts nevertheless.
@@ -151,11 +111,6 @@ func (l *edgeList) hasWrongCounts(r record, c counts) bool {
 		return true
 	}
 	return l.endsFarAboveIDs(c) && (l.nodesMatch(c) || !l.hasNode(r.fields[0]))
-}
-
-// mayHaveWrongCounts reports whether a line whose numbers do not match the other lines is unusual for an edge.
-func (l *edgeList) mayHaveWrongCounts(c counts) bool {
-	return l.hasLineOfCounts() || l.endsFarAboveIDs(c)
 }
 
 // listsNodesBeforeEdges reports whether the counts of a connected graph precede a numbered line for each node, as in

@@ -60,15 +60,18 @@ func hasIndexColumn(rows []record) bool {
 	return firstColumnCountsFrom(rows, 1) && (hasLoop || (rows[0].quoted && !isPath))
 }
 
-// checkLaterColumns refuses kinds of edges between the nodes, and a third column that may have nodes too.
+// checkLaterColumns refuses kinds of edges between the nodes, and names after the second column.
 func (l *edgeList) checkLaterColumns(rows []record) error {
 	nodesHaveNames := len(rows) == 0 || columnHas(rows, 0, isWord) || columnHas(rows, 1, isWord)
+	hasThirdName := hasOnlyWords(l.sample, 2) || (l.splitter.separator == ' ' && hasOnlyWords(l.sample, 3))
+
 	switch {
 	case hasRelationColumn(l.sample):
 		return errRelationColumn(l.sample)
-	case nodesHaveNames && hasOnlyWords(l.sample, 2) && l.opts.EdgeColumn == "":
-		return table.Hinted("add --graph-format adjlist if it has neighbors, --node-columns 2,3 if the first column "+
-			"has no nodes, or --node-columns 1,2 to ignore it\n"+blanksHint, "the third column can have nodes")
+	case nodesHaveNames && hasThirdName && l.opts.EdgeColumn == "":
+		return table.Hinted("add --graph-format adjlist if they have neighbors, --node-columns 2,3 if the first "+
+			"column has no nodes, or --node-columns 1,2 to ignore them\n"+blanksHint,
+			"the columns after the second can have nodes too")
 	}
 	return nil
 }
@@ -104,10 +107,7 @@ func errRelationColumn(rows []record) error {
 
 	// The simulator called "The ONE" writes a contact as a time, a kind of event and two nodes. In such a file, the
 	// third column shares more fields with the fourth column than with the first.
-	overlapAsEvents := overlap(rows, 2, 3)
-	overlapAsRelations := overlap(rows, 0, 2)
-	hasEvents := least >= 4 && overlapAsEvents > 1.0/3 && overlapAsEvents > overlapAsRelations
-	if hasEvents {
+	if shared := overlap(rows, 2, 3); least >= 4 && shared > max(1.0/3, overlap(rows, 0, 2)) {
 		return table.Hinted("add --node-columns 3,4 if each line has a time, a kind of event and two nodes",
 			"the second column can have kinds of events, such as %s", table.Quote(rows[0].fields[1]))
 	}

@@ -1,6 +1,8 @@
 package graphfile
 
 import (
+	"slices"
+
 	"gossip/internal/base/problem"
 	"gossip/internal/files/table"
 )
@@ -9,15 +11,8 @@ import (
 // are held back until the rest of the file shows what they are.
 func (l *edgeList) countHeldRecords() int {
 	hasIntegers := func(r record, count int) bool {
-		if len(r.fields) != count || r.dictionary != "" {
-			return false
-		}
-		for _, field := range r.fields {
-			if !isInteger(field) {
-				return false
-			}
-		}
-		return true
+		isOther := func(field string) bool { return !isInteger(field) }
+		return len(r.fields) == count && r.dictionary == "" && !slices.ContainsFunc(r.fields, isOther)
 	}
 
 	first := l.sample[0]
@@ -37,27 +32,20 @@ func (l *edgeList) countHeldRecords() int {
 }
 
 // resolveHeld adds the held records if they turn out to be edges or nodes.
-func (l *edgeList) resolveHeld(held []record) error {
+func (l *edgeList) resolveHeld(held []record) (err error) {
+	isData := false
 	switch {
-	case len(held) == 0:
-		return nil
-	case l.plan.titles != nil: // the held record is certainly a header
-		return nil
+	case len(held) == 0, l.plan.titles != nil: // the header has been read
 	case l.opts.Header == HeaderYes:
 		l.remark("line %d was read as a header", held[0].line)
-		return nil
 	case l.header != nil:
-		isEdge, err := l.resolveHeader()
-		if err != nil {
-			return err
-		}
-		if !isEdge {
-			return nil
-		}
+		isData, err = l.resolveHeader()
 	default:
-		if isData := l.resolveCounts(held); !isData {
-			return nil
-		}
+		isData = l.resolveCounts(held)
+	}
+
+	if !isData {
+		return err
 	}
 	return l.addAll(held, l.addData)
 }

@@ -96,35 +96,25 @@ func (t *textTable) isMETIS() bool {
 	nodes, _ := strconv.Atoi(counts.fields[0])
 	edges, _ := strconv.Atoi(counts.fields[1])
 
-	isListed := make(map[[2]int]bool) // by node and neighbor
-	entries := 0
-	for _, r := range rows {
-		node := r.line - counts.line // not the index of r, because a node without neighbors has a blank line
+	// With the number of its line before it, each row belongs to an adjacency list. Lines beyond the sample are unknown.
+	lastNode := rows[len(rows)-1].line - counts.line
+	list := make([]record, len(rows))
+	entries, hasKnownNeighbor := 0, false
+	for i, r := range rows {
+		node := r.line - counts.line // not i+1, because a node without neighbors has a blank line
+		list[i].fields = []string{strconv.Itoa(node)}
 		for _, field := range r.fields {
 			neighbor, _ := strconv.Atoi(field)
 			isOtherNode := neighbor >= 1 && neighbor <= nodes && neighbor != node
 			if node > nodes || !isOtherNode {
 				return false
 			}
-			isListed[[2]int{node, neighbor}] = true
+			if t.sampleIsWholeFile || neighbor <= lastNode {
+				list[i].fields = append(list[i].fields, field)
+				hasKnownNeighbor = true
+			}
 		}
 		entries += len(r.fields)
 	}
-
-	// Each edge must be listed in the other direction too, unless the line of the neighbor lies beyond the sample.
-	lastNode := rows[len(rows)-1].line - counts.line
-	hasMutualEdge := false
-	for pair := range isListed {
-		node, neighbor := pair[0], pair[1]
-		if isListed[[2]int{neighbor, node}] {
-			hasMutualEdge = true
-		} else if t.sampleIsWholeFile || neighbor <= lastNode {
-			return false
-		}
-	}
-
-	if t.sampleIsWholeFile {
-		return entries == 2*edges
-	}
-	return hasMutualEdge
+	return examineAdjacency(list).isSymmetric && hasKnownNeighbor && (entries == 2*edges || !t.sampleIsWholeFile)
 }

@@ -16,6 +16,7 @@ type header struct {
 	line       int
 	titles     []string
 	recognized bool // the record has known titles for the columns of the nodes
+	recurs     bool // some field of the record occurs in the rows below it
 	certain    bool // the record is certainly a header, and not an edge
 }
 
@@ -39,13 +40,13 @@ func newHeader(r record, rows []record, opts Options) *header {
 		return h
 	}
 
-	// Titles such as node1 and node2 may be nodes. They are if the rows have one of them, and the other fields too.
-	isTitle := func(field string) bool { return isWord(field) && !rowsHave(rows, field) }
-	if found && !(isTitle(r.fields[source]) && isTitle(r.fields[target])) {
-		isOtherTitle := func(field string) bool {
-			return field != r.fields[source] && field != r.fields[target] && isTitle(field)
-		}
-		h.recognized = slices.ContainsFunc(r.fields, isOtherTitle)
+	// Titles such as node1 and node2 are nodes if one of them recurs below, unless the record has another title.
+	recurs := fieldSet(rows)
+	h.recurs = slices.ContainsFunc(r.fields, func(field string) bool { return recurs[field] })
+	if found && (recurs[r.fields[source]] || recurs[r.fields[target]]) {
+		h.recognized = slices.ContainsFunc(r.fields, func(field string) bool {
+			return isWord(field) && !recurs[field] && field != r.fields[source] && field != r.fields[target]
+		})
 	}
 
 	hasThirdTitle := h.recognized && len(r.fields) > 2 && !isAnyNumber(r.fields[2])
@@ -204,8 +205,15 @@ func hasOnlyWords(rows []record, i int) bool {
 	return columnHas(rows, i, isWord) && !columnHas(rows, i, isAnyNumber)
 }
 
-func rowsHave(rows []record, field string) bool {
-	return slices.ContainsFunc(rows, func(r record) bool { return slices.Contains(r.fields, field) })
+// fieldSet returns the distinct fields of all columns.
+func fieldSet(rows []record) map[string]bool {
+	set := make(map[string]bool)
+	for _, r := range rows {
+		for _, field := range r.fields {
+			set[field] = true
+		}
+	}
+	return set
 }
 
 // A columnPlan says what each column of an edge list holds.

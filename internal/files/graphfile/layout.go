@@ -42,14 +42,12 @@ func (t *textTable) hasAdjacencyExtension() bool {
 
 // fitsAdjacency reports whether the content leaves the choice of an adjacency list to the extension.
 func (t *textTable) fitsAdjacency(isMatrix bool) bool {
-	rows := t.sample[1:] // the first line may have titles or counts
-	if least, most := widths(rows); least < most && !isMatrix {
+	least, most := widths(t.sample[1:]) // the first line may have titles or counts
+	if least < most && !isMatrix {
 		return true
 	}
 
-	recurs := func(field string) bool { return rowsHave(rows, field) }
-	isAloneOnTop := len(rows) > 0 && !slices.ContainsFunc(t.sample[0].fields, recurs)
-	mayHaveTitles := t.header != nil && t.opts.Header == "" && isAloneOnTop
+	mayHaveTitles := t.header != nil && t.opts.Header == "" && !t.header.recurs && len(t.sample) > 1
 	return examineAdjacency(t.sample[t.declaredHeaderRows():]).isPossible && !mayHaveTitles
 }
 
@@ -72,10 +70,11 @@ func (t *textTable) detectAdjacencyList() error {
 	isLong := !t.sampleIsWholeFile
 	isClosed, isSymmetric := list.isClosed && !isLong, list.isSymmetric && !isLong
 	thirdMayBeWeight := hasIDs && most == 3
+	hasStrongSigns := (isClosed && least == 1) || (isSymmetric && len(rows) > 3)
 
 	// In a list whose lines are equally long, no node has more neighbors than a line has fields.
-	hasFewThirdFields := len(columnSet(rows, 2))*most < len(rows)
-	hasStrongSigns := (isClosed && least == 1) || (isSymmetric && len(rows) > 3)
+	mayBeRegular := (isClosed || isLong) && len(columnSet(rows, 2))*most >= len(rows)
+	mayBeWideList := most > 3 && !t.mayHaveTimes && (isRagged || mayBeRegular)
 
 	switch {
 	case !isClosed && (t.hasLineOfCounts() || hasRelationColumn(t.sample)):
@@ -83,21 +82,15 @@ func (t *textTable) detectAdjacencyList() error {
 		t.format = AdjacencyList
 		t.doubt("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
 	case !isRagged && countLoops(rows, 0) > 0 && hasIndexColumn(rows): // checkFirstColumn refuses the table
-	case thirdMayBeWeight && hasStrongSigns && !isSimpleEdgeList(rows):
-		return errAdjacencyOrEdges()
+	case mayBeWideList, thirdMayBeWeight && hasStrongSigns && !isSimpleEdgeList(rows):
+		return table.Hinted("add --graph-format adjlist if each line has a node and its neighbors, or "+
+			"--graph-format edgelist if each line has one edge",
+			"the file can be an adjacency list, or an edge list with further columns")
 	case thirdMayBeWeight && (isRagged || isSymmetric):
 		t.doubt("the third column has the numbers of the edges (if it has further neighbors, add " +
 			"--graph-format adjlist)")
-	case most > 3 && !t.mayHaveTimes && (isRagged || ((isClosed || isLong) && !hasFewThirdFields)):
-		return errAdjacencyOrEdges()
 	}
 	return nil
-}
-
-func errAdjacencyOrEdges() error {
-	const hint = "add --graph-format adjlist if each line has a node and its neighbors, or " +
-		"--graph-format edgelist if each line has one edge"
-	return table.Hinted(hint, "the file can be an adjacency list, or an edge list with further columns")
 }
 
 // An adjacency describes the graph that records give as an adjacency list.
@@ -142,11 +135,11 @@ func isSimpleEdgeList(records []record) bool {
 	targets := make(map[string]string) // by source
 	for _, r := range records {
 		targets[r.fields[0]] = r.field(1)
-		if targets[r.field(1)] == r.fields[0] {
+		if targets[r.field(1)] == r.fields[0] || slices.Contains(r.fields, "0") {
 			return false
 		}
 	}
-	return !rowsHave(records, "0")
+	return true
 }
 
 // isWord reports whether a field is neither a number nor a missing value.

@@ -2,7 +2,6 @@ package graphfile
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,7 +28,7 @@ func (t *textTable) checkPlausible(readErr error) error {
 		t.checkPeerLists(),
 		t.checkFractions(),
 		readErr,
-		t.checkCounts(),
+		t.wrongCounts,
 		t.checkHasEdges(),
 		t.checkUnsplitLines(),
 	)
@@ -64,25 +63,6 @@ func (t *textTable) knowsNodeFields() bool {
 	isListOfFractions := t.hasAdjacencyExtension() && t.fraction.text == t.sample[0].fields[0]
 	isNamedByExtension := t.format == SIF || isListOfFractions
 	return t.opts.NodeColumns != "" || isNamedByExtension || t.format == Matrix
-}
-
-// checkCounts refuses a file that begins with counts of nodes and edges that the other lines contradict.
-func (t *textTable) checkCounts() error {
-	c := t.contradiction
-	if c == nil {
-		return nil
-	}
-
-	ifCorrect := fmt.Sprintf("if line %d is an edge, add --graph-header no", c.declared.line)
-	if len(t.sample[0].fields) == 1 {
-		ifCorrect = "if the first two numbers are nodes, add --graph-header no"
-	}
-
-	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; "+ifCorrect,
-		"the file declares %s and %s, but its other lines have %s and %s",
-		amount(c.declared.nodes, "node"), amount(c.declared.edges, "edge"),
-		amount(c.nodes, "node"), amount(c.edges, "edge"))
-	return table.AtLine(c.declared.line, err)
 }
 
 // checkHasEdges refuses nodes without any edge between them, unless they are written as an export writes them.

@@ -139,15 +139,12 @@ func (m matrixShape) hasDistances() bool {
 // distance from a node to itself, so it must be missing, not positive, or the smallest positive number of the row.
 func fitsDiagonal(cells []string, row, size int) bool {
 	isFullRow := len(cells) >= size-1 // one cell may be missing, because split drops an empty cell at the end
-	if row >= len(cells) {            // the cell on the diagonal is missing
-		return isFullRow
-	}
 	isRowOfTriangle := len(cells) == row+1
 	if !isFullRow && !isRowOfTriangle {
 		return false
 	}
 
-	diagonal, _ := parseNumber(cells[row])
+	diagonal, _ := parseNumber(record{fields: cells}.field(row))
 	if diagonal <= 0 || math.IsNaN(diagonal) {
 		return true
 	}

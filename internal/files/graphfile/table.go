@@ -33,9 +33,9 @@ type textTable struct {
 	doubtfulComment int
 
 	// The reading leaves these findings for checkPlausible.
-	ends          [2]int         // the indexes of the columns of the source and the target
-	fraction      cell           // the first node that is a decimal fraction; empty if there is none
-	contradiction *contradiction // nil unless the file begins with counts that the other lines contradict
+	ends        [2]int // the indexes of the columns of the source and the target
+	fraction    cell   // the first node that is a decimal fraction; empty if there is none
+	wrongCounts error  // nil unless the file begins with counts that the other lines contradict
 }
 
 // A record is a line with fields.
@@ -72,7 +72,7 @@ func (t *textTable) read() error {
 		return nil
 	}
 
-	t.settleHeader()
+	t.setHeader()
 	if err := t.chooseLayout(); err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (t *textTable) readRecords() error {
 // hasNodeTitles reports whether the first record has known titles for the columns of the nodes.
 func (t *textTable) hasNodeTitles() bool { return t.header != nil && t.header.recognized }
 
-// declaredHeaderRows returns 1 if the flag or settleHeader says that the first record is a header, and otherwise 0.
+// declaredHeaderRows returns 1 if the flag or setHeader says that the first record is a header, and otherwise 0.
 func (t *textTable) declaredHeaderRows() int {
 	if t.opts.Header == HeaderYes {
 		return 1
@@ -137,7 +137,7 @@ func (t *textTable) readPreamble() error {
 	return nil
 }
 
-// readSample reads the first records into t.sample, and examines whether the first of them may be a header.
+// readSample reads the first records into t.sample.
 func (t *textTable) readSample() error {
 	const minRecords, maxRecords, maxFields = 3, 1000, 100_000
 	fields := 0
@@ -162,26 +162,24 @@ func (t *textTable) readSample() error {
 		t.sample = append(t.sample, r)
 		fields += len(r.fields)
 		if len(t.sample) == 1 {
-			t.setHeader(r)
+			t.configureSplitter(r)
 		}
 	}
 	return nil
 }
 
-// setHeader sets t.header from the first record. If that is certainly a header, it also configures the splitter for
-// the following lines.
-func (t *textTable) setHeader(first record) {
-	t.header = newHeader(first, nil, t.opts)
-	if t.header != nil && t.header.certain {
-		t.splitter.columns = len(t.header.titles)
+// configureSplitter prepares the splitter for the lines below the first record, if that is certainly a header.
+func (t *textTable) configureSplitter(first record) {
+	if h := newHeader(first, nil, t.opts); h != nil && h.certain {
+		t.splitter.columns = len(h.titles)
 
 		// Columns such as source_label hold free text, in which parentheses, braces and # have no special meaning.
-		t.splitter.plainCSV = t.header.hasNodeAttributes() && t.splitter.separator != ' '
+		t.splitter.plainCSV = h.hasNodeAttributes() && t.splitter.separator != ' '
 	}
 }
 
-// settleHeader examines the first record again, now that the sample shows the rows below it.
-func (t *textTable) settleHeader() {
+// setHeader examines whether the first record is a header, given the rows below it.
+func (t *textTable) setHeader() {
 	first, rows := t.sample[0], t.sample[1:]
 	if t.opts.Header == "" && (hasColumnNumbers(first, rows) || hasNeighborTitles(first)) {
 		t.opts.Header = HeaderYes
