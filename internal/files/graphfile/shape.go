@@ -4,8 +4,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-
-	"gossip/internal/files/table"
 )
 
 // This file recognizes a matrix, and finds its titles and labels.
@@ -166,32 +164,4 @@ func (m matrixShape) otherLabel() string {
 		}
 	}
 	return ""
-}
-
-// checkMatrix refuses a matrix that may be something else than the adjacency matrix of one set of nodes.
-func (t *textTable) checkMatrix(m matrixShape) error {
-	var cells []string
-	for _, r := range m.rows {
-		cells = append(cells, r.fields[m.labelColumns:]...)
-	}
-	if at := slices.IndexFunc(cells, isWord); at >= 0 {
-		return table.Hinted("write 1 for an edge, and 0 for no edge",
-			"the file is a matrix, but the cell %s is not a number", table.Quote(cells[at]))
-	}
-
-	if label := m.otherLabel(); label != "" && len(m.rows) <= m.size {
-		hint := "give each column the label of its row as its title"
-		if !m.hasEmptyDiagonal() {
-			hint += "; if the rows and the columns are different nodes, add --graph-format matrix"
-		}
-		return table.Hinted(hint, "the file is a matrix, but no column has the title of the row %s", table.Quote(label))
-	}
-
-	if slices.ContainsFunc(cells, isNotBinary) {
-		return table.Hinted("pass round-trip times with --rtt-matrix FILE or latencies with --latency-matrix "+
-			"FILE, and choose a topology such as full; if each number other than 0 is an edge, add "+
-			"--graph-format matrix", "the file is a matrix of numbers, not a list of edges")
-	}
-	t.remark("each 1 is an edge")
-	return nil
 }
