@@ -16,9 +16,6 @@ func (t *textTable) readAdjacencyList() error {
 	return t.readNeighbors(1)
 }
 
-// readSIF reads the simple interaction format of Cytoscape: lines of a node, a kind of edge, and its neighbors.
-func (t *textTable) readSIF() error { return t.readNeighbors(2) }
-
 // readNeighbors reads lines that have a node in field 0, and the neighbors of that node in fields[firstNeighbor:].
 func (t *textTable) readNeighbors(firstNeighbor int) error {
 	if t.declaredHeaderRows() > 0 {

@@ -1,6 +1,7 @@
 package graphfile
 
 import (
+	"slices"
 	"strings"
 
 	"gossip/internal/base/lazyre"
@@ -13,7 +14,7 @@ import (
 var wordAndColon = lazyre.New(`^\s*[\pL\pM\pN_.-]+ ?:(\s*$|\s+[\pL\pN_\["])`)
 
 // nameAndColon matches a line with any name before its colon. It also matches an edge of a node such as "Act 1: Rome".
-var nameAndColon = lazyre.New(`^\s*("[^"]*"|[^,;\t{:#]+(:\w+)*):(\s*$|\s+[^\d\s]|\s+\d+\.\d+\.)`)
+var nameAndColon = lazyre.New(`^\s*("[^"]*"|([^,;\t{: ]| +[^#,;{: ])+(:\w+)*):(\s*$|\s+[^\d\s]|\s+\d+\.\d+\.)`)
 
 // findColons sets t.hasColons and t.colonSeparator, given the first record.
 func (t *textTable) findColons(firstLine string) {
@@ -34,20 +35,23 @@ func (t *textTable) findColons(firstLine string) {
 
 // chooseColonSeparator returns the one separator of the neighbors in lists, or 0 if all separators count.
 func chooseColonSeparator(nodes map[string]bool, lists string) rune {
-	separator := ' '
+	separator, candidates := ' ', ",;|\t"
 	for node := range nodes {
-		if strings.Contains(node, " ") && node[0] != '"' {
+		if strings.Contains(node, " ") && !strings.HasPrefix(node, `"`) {
 			separator = ','
 		}
+		if strings.Contains(node, "|") {
+			candidates = ",;\t"
+		}
 	}
-	if at := strings.IndexAny(lists, ",;|\t"); at >= 0 {
+	if at := strings.IndexAny(lists, candidates); at >= 0 {
 		separator = rune(lists[at])
 	}
 
 	// A neighbor that only begins with a node shows that the file has several separators, as in "a: b c, d".
 	for neighbor := range strings.FieldsFuncSeq(lists, func(r rune) bool { return r == separator || r == '\n' }) {
 		word := firstWord(neighbor)
-		if isInteger(word) || (nodes[word] && !nodes[strings.TrimSpace(neighbor)]) {
+		if (isInteger(word) && separator != '|') || (nodes[word] && !nodes[strings.TrimSpace(neighbor)]) {
 			return 0
 		}
 	}
@@ -80,6 +84,7 @@ func (t *textTable) splitAfterColon(line string) (fields []string, dictionary st
 	}
 
 	fields, dictionary, err = t.splitter.split(separated)
+	fields = slices.DeleteFunc(fields, func(field string) bool { return field == "" })
 	if len(fields) > 0 && !strings.Contains(line, ":") {
 		err = table.Hinted("if the first line is a title, begin it with #; if it is an edge, use "+
 			"--graph-format edgelist", "the first line has a colon after its node, but this line has none")
@@ -87,4 +92,4 @@ func (t *textTable) splitAfterColon(line string) (fields []string, dictionary st
 	return fields, dictionary, err
 }
 
-var signsToSpaces = strings.NewReplacer(":", " ", ",", " ", ";", " ", "|", " ", "\t", " ", "[", " ", "]", " ")
+var signsToSpaces = strings.NewReplacer(":", " ", ",", " ", ";", " ", "\t", " ", "[", " ", "]", " ")

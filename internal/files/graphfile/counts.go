@@ -1,7 +1,6 @@
 package graphfile
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -46,7 +45,7 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 	// only if it does not look like the other nodes: they have names, or the IDs 0 to n-1.
 	isLine := len(last.fields) > 1
 	isUnlikeNodes := !l.hasNode(held[0].fields[0]) && (l.hasNode("0") || l.spellings.hasNames())
-	if !isLine && !(l.nodesMatch(c) && isUnlikeNodes) {
+	if !isLine && (!l.nodesMatch(c) || !isUnlikeNodes) {
 		return true
 	}
 
@@ -74,12 +73,8 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 }
 
 func (l *edgeList) errWrongCounts(c counts) error {
-	ifCorrect := fmt.Sprintf("if line %d is an edge, add --graph-header no", c.line)
-	if len(l.sample[0].fields) == 1 {
-		ifCorrect = "if the first two numbers are nodes, add --graph-header no"
-	}
-
-	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; "+ifCorrect,
+	err := table.Hinted("check that the file is complete, and that each of its other lines is an edge; if the first "+
+		"numbers are nodes and not counts, add --graph-header no",
 		"the file declares %s and %s, but its other lines have %s and %s", amount(c.nodes, "node"),
 		amount(c.edges, "edge"), amount(l.nodes.len(), "node"), amount(len(l.edges), "edge"))
 	return table.AtLine(c.line, err)

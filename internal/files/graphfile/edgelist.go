@@ -42,9 +42,8 @@ func (t *textTable) readEdgeList() error {
 	}
 	t.ends = l.plan.ends
 	l.spellings = spellings{
-		unchecked:        t.opts.Format == EdgeList,
-		hasHeader:        l.plan.titles != nil || t.hasNodeTitles(),
-		hasChosenColumns: t.opts.NodeColumns != "",
+		unchecked: t.opts.Format == EdgeList,
+		hasHeader: l.plan.titles != nil || t.hasNodeTitles(),
 	}
 
 	// The first records may be a header or counts. Hold them back until the rest of the file shows what they are.

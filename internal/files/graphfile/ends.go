@@ -112,11 +112,10 @@ func errRelationColumn(rows []record) error {
 			"the second column can have kinds of events, such as %s", table.Quote(rows[0].fields[1]))
 	}
 
-	flag := "--node-columns 1,3"
+	hint := "add --node-columns 1,3 if it has kinds of edges, or --node-columns 1,2 if it has nodes"
 	if least < most { // in SIF, a line can have several targets
-		flag = "--graph-format sif"
+		hint = "add --graph-format sif if it has kinds of edges, or --graph-format adjlist if it has nodes"
 	}
 	examples := slices.Sorted(maps.Keys(columnSet(rows, 1)))
-	return table.Hinted("add "+flag+" if it has kinds of edges, or --node-columns 1,2 if it has nodes",
-		"the second column can have kinds of edges, such as %s", quoteAll(examples))
+	return table.Hinted(hint, "the second column can have kinds of edges, such as %s", quoteAll(examples))
 }

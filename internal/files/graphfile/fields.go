@@ -129,23 +129,12 @@ func (s *splitter) separatorCandidates(line string) string {
 		return "\t;"
 	case matches(`^\d+\|\d+\|`): // the format of CAIDA, whose last column is a list
 		return "|"
-	case hasEncodedBlanks(line):
+	case hasSpace && matches(`^[^,]*(,\+\pL[^,]*)+$`): // Rocketfuel has names such as "San+Jose,+CA4062"
 		return "\t"
 	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // in "gi|1 gi|2", the bars are part of the names
 		return "\t;,"
 	}
 	return "\t;,|"
-}
-
-// hasEncodedBlanks reports whether spaces separate names in which a plus sign stands for the space after each
-// comma, as in Rocketfuel's "San+Jose,+CA4062 Anaheim,+CA4101 4".
-func hasEncodedBlanks(line string) bool {
-	commas := strings.Count(line, ",")
-	if commas == 0 || len(strings.Fields(line)) < 2 {
-		return false
-	}
-	encoded := regexp.MustCompile(`,\+\pL`).FindAllStringIndex(line, -1)
-	return len(encoded) == commas
 }
 
 // splitAt appends the fields of a line, which it splits at s.separator. It also returns the dictionary that follows

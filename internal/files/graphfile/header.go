@@ -68,7 +68,7 @@ func newHeader(r record, rows []record, opts Options) *header {
 func hasColumnNumbers(r record, rows []record) bool {
 	isAboveNames := false
 	for i, field := range r.fields {
-		if field != strconv.Itoa(i) {
+		if digits, _ := integerDigits(field); digits != strconv.Itoa(i) {
 			return false
 		}
 		isAboveNames = isAboveNames || hasOnlyWords(rows, i)

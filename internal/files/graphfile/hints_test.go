@@ -38,6 +38,9 @@ func TestTheHintNamesTheFlagThatReadsTheFile(t *testing.T) {
 		"two modes":         {",a,b\np,1,0\nq,1,1\nr,0,1\n", "", matrix, "a-p:1 | a-q:1 | b-q:1 | b-r:1"},
 		"two modes, corner": {"who,a,b,c\np,1,0,0\nq,0,1,1\n", "", matrix, "a-p:1 | b-q:1 | c-q:1"},
 		"two modes, gaps":   {",a,b,c\np,1,,\nq,,1,1\n", "", matrix, "a-p:1 | b-q:1 | c-q:1"},
+		"two modes, square": {",a,b,c\np,1,0,0\nq,0,1,1\nr,0,0,0\n", "", matrix, "a-p:1 | b-q:1 | c-q:1 | r"},
+		"keyword":           {"link 1 2\nlink 2 3\n", "", "--node-columns 2,3", "1-2 | 2-3"},
+		"index from 1":      {"1 1 2\n2 1 3\n3 2 3\n", "", "--node-columns 2,3", "1-2 | 1-3 | 2-3"},
 		"two nodes":         {"0 1\n1 0\n0 1\n", "", edgeList, "0-1"},
 		"numbered columns":  {"7 8\n0 1\n1 0\n", matrix, header, "7-8:1"},
 
@@ -88,6 +91,7 @@ func TestBinaryTablesThatNeedEditing(t *testing.T) {
 		"only labels":    {"p,1,0,1\nq,0,1,1\n", err, hint},
 		"numbered rows":  {"id,a,b,c\n1,1,0,1\n2,0,1,1\n", err, hint},
 		"both numbered":  {",1,2,3\n1,1,0,1\n2,0,1,1\n", err, hint},
+		"more rows":      {",1,2,3\n1,1,0,1\n2,0,1,1\n3,1,1,0\n4,0,0,1\n", err, hint},
 		"days as labels": {"2020-01-01,1,0,1\n2020-01-02,0,1,1\n", err, hint},
 	})
 	checkRefusals(t, Options{}, map[string]refusalCase{

@@ -44,6 +44,8 @@ type layout struct {
 	sizeCount int    // how often the line above a matrix has its size
 }
 
+func (l layout) hasKeyword() bool { return l.lead != "" && !strings.HasPrefix(l.lead, "index") }
+
 func layouts() (all []layout) {
 	for _, lead := range []string{"", "index0", "index1", "link", "e"} {
 		all = append(all, layout{format: EdgeList, lead: lead}, layout{format: EdgeList, lead: lead, hasWeights: true})
@@ -232,10 +234,10 @@ func (w *writtenTable) writeEdges() {
 	}
 
 	// pandas and R leave the title of their own index empty, and have a title for any other column.
-	switch isOwnIndex := w.hasOwnIndex(); {
+	switch {
 	case w.layout.lead == "":
 		w.titles = w.chooseTitles(titles)
-	case isOwnIndex:
+	case w.hasOwnIndex():
 		w.titles = append([]string{""}, w.chooseTitles(titles)...)
 	default:
 		w.titles = w.chooseTitles(append([]string{"id"}, titles...))

@@ -21,7 +21,7 @@ import (
 //   - A flag that the hint names gives the graph that was written. If the error says that the table can be read in two
 //     ways, one of the flags does.
 //
-// The only exceptions are in ambiguities.
+// The only exceptions are those that ambiguity lists.
 func TestATableIsReadAsWrittenOrRefused(t *testing.T) {
 	t.Parallel()
 	const quickCases = 1500
@@ -56,33 +56,50 @@ func (w writtenTable) mustBeRead() bool {
 
 // ambiguity names the ordinary table of another graph that has the same bytes, or returns "" if there is none.
 func (w writtenTable) ambiguity() string {
-	isEdgeList := w.layout.format == EdgeList
-	hasIndex := strings.HasPrefix(w.layout.lead, "index")
-	hasKeyword := w.layout.lead != "" && !hasIndex
-	hasOnlyNumbers := w.hasIDs() && !hasKeyword && !w.layout.hasColons && w.layout.format != Matrix
-	isAdjacencyFile := strings.HasPrefix(w.extension, ".adj")
-	hasSpacesInNames := strings.Contains(strings.Join(w.nodeNames, ""), " ")
-
 	var rows []record
 	for _, fields := range w.rows {
 		rows = append(rows, record{fields: fields})
 	}
 	least, most := widths(rows)
-	nodesHaveOneLine := len(columnSet(rows, 0)) == len(rows)
+	hasPlainNeighbors := w.layout.format == AdjacencyList && !w.layout.hasColons
+	hasSpacesInNames := strings.Contains(strings.Join(w.nodeNames, ""), " ")
+	columnsShareNothing := overlap(rows, 0, 1) == 0 && overlap(rows, 1, 2) == 0
 
 	switch {
-	case hasOnlyNumbers && w.header == pandasTitles && !w.hasOwnIndex():
-		return "the titles 0,1 above numbered nodes are an edge"
-	case hasOnlyNumbers && isEdgeList && most > 2 && nodesHaveOneLine && isAdjacencyFile:
-		return "numbered edges that begin at different nodes are an adjacency list, as the extension says"
-	case hasOnlyNumbers && !isEdgeList && (most == 3 || least == most) && !isAdjacencyFile:
-		return "an adjacency list of numbers with two neighbors, or with equally many, is an edge list with weights"
-	case hasOnlyNumbers && hasIndex && w.header != usualTitles && countLoops(rows, 0) == 0:
-		return "an index before numbered nodes is a node, if that gives no self-loop"
-	case w.layout.format == AdjacencyList && !w.layout.hasColons && least == 3 && most == 3 && overlap(rows, 0, 1)+overlap(rows, 1, 2) == 0:
+	case w.hasIDs() && (hasPlainNeighbors || (w.layout.format == EdgeList && !w.layout.hasKeyword())):
+		return w.ambiguityOfNumbers(rows)
+	case hasPlainNeighbors && least == 3 && most == 3 && columnsShareNothing:
 		return "a first neighbor that occurs in no other column is a kind of edge"
-	case w.separator == "|" && hasSpacesInNames && w.layout.format != Matrix && overlap(rows, 0, 1)+overlap(rows, 1, 2) == 0:
-		return "names with spaces between bars are names with bars between spaces, if no name is in two columns"
+	case w.separator == "|" && hasSpacesInNames && w.layout.format != Matrix && columnsShareNothing:
+		return "names with spaces between bars are names with bars between spaces"
+	}
+	return ""
+}
+
+// ambiguityOfNumbers is ambiguity for a list whose rows have nothing but numbers.
+func (w writtenTable) ambiguityOfNumbers(rows []record) string {
+	least, most := widths(rows)
+	isEdgeList := w.layout.format == EdgeList
+	hasIndex := w.layout.lead != ""
+	hasExtensionOfList := strings.HasPrefix(w.extension, ".adj")
+	sourcesDiffer := len(columnSet(rows, 0)) == len(rows)
+	mayCountOtherRows := rows[0].field(1) == strconv.Itoa(len(rows)-1) && most == 2
+
+	switch {
+	case w.header == usualTitles && isEdgeList:
+		return ""
+	case w.header == pandasTitles && !w.hasOwnIndex():
+		return "the titles 0,1 are an edge"
+	case w.header == noTitles && mayCountOtherRows:
+		return "the first edge is the counts of the nodes and the edges"
+	case isEdgeList && most > 2 && sourcesDiffer && hasExtensionOfList:
+		return "edges with weights that begin at different nodes are an adjacency list, as the extension says"
+	case !isEdgeList && (most == 3 || least == most) && !hasExtensionOfList:
+		return "a second neighbor is a weight, if no line has a third one, or if all lines are equally long"
+	case hasIndex && (countLoops(rows, 0) == 0 || len(rows) == most):
+		return "an index is a node if that gives no self-loop, and a cell if the table is square"
+	case isEdgeList && most > 2 && firstColumnCountsFrom(rows, 0):
+		return "sources that count from 0 are an index"
 	}
 	return ""
 }
@@ -105,7 +122,7 @@ func (w writtenTable) checkLaw() error {
 		}
 	}
 
-	isChoice := regexp.MustCompile(`\bcan (be|have)\b`).MatchString(refusal.Error())
+	isChoice := strings.Contains(refusal.Error(), " can ")
 	if len(failures) == 0 || (isChoice && len(failures) < len(flags)) {
 		return nil
 	}

@@ -23,7 +23,7 @@ func (t *textTable) chooseLayout() error {
 		t.format = AdjacencyList
 	case t.hasAdjacencyExtension() && !shape.hasEmptyDiagonal() && t.fitsAdjacency(isMatrix):
 		t.format = AdjacencyList
-	case isMatrix && !hasEdgeColumn:
+	case isMatrix && !hasEdgeColumn && !examineAdjacency(t.sample).isSymmetric:
 		t.format = Matrix
 		return t.checkMatrix(shape)
 	default:
@@ -42,7 +42,8 @@ func (t *textTable) hasAdjacencyExtension() bool {
 
 // fitsAdjacency reports whether the content leaves the choice of an adjacency list to the extension.
 func (t *textTable) fitsAdjacency(isMatrix bool) bool {
-	least, most := widths(t.sample[1:]) // the first line may have titles or counts
+	least, _ := widths(t.sample[1:]) // a shorter first line may have titles or counts
+	_, most := widths(t.sample)
 	if least < most && !isMatrix {
 		return true
 	}
@@ -62,7 +63,7 @@ func (t *textTable) detectAdjacencyList() error {
 	}
 	first := rows[0].fields[0]
 	hasIDs := isInteger(first)
-	if !hasIDs && !isWord(first) { // only the extension makes fractions nodes
+	if !hasIDs && isAnyNumber(first) { // only the extension makes fractions nodes
 		return nil
 	}
 
@@ -103,7 +104,7 @@ type adjacency struct {
 func examineAdjacency(records []record) adjacency {
 	isUnlikeFirst := func(field string) bool {
 		first := records[0].fields[0]
-		return field == "" || isInteger(field) != isInteger(first) || isWord(field) != isWord(first)
+		return field == "" || isInteger(field) != isInteger(first) || isAnyNumber(field) != isAnyNumber(first)
 	}
 
 	hasLine := columnSet(records, 0)

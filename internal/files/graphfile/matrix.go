@@ -103,12 +103,12 @@ func (t *textTable) checkMatrix(m matrixShape) error {
 			"the file is a matrix, but the cell %s is not a number", table.Quote(cells[at]))
 	}
 
-	if label := m.otherLabel(); label != "" && len(m.rows) <= m.size {
+	if labels := m.otherLabels(); labels != nil && len(m.rows) <= m.size {
 		hint := "give each column the label of its row as its title"
 		if !m.hasEmptyDiagonal() {
 			hint += "; if the rows and the columns are different nodes, add --graph-format matrix"
 		}
-		return table.Hinted(hint, "the file is a matrix, but no column has the title of the row %s", table.Quote(label))
+		return table.Hinted(hint, "the file is a matrix, but no column has the title %s", table.Quote(labels[0]))
 	}
 
 	if slices.ContainsFunc(cells, isNotBinary) {
@@ -132,7 +132,7 @@ func (t *textTable) checkCells() error {
 	switch {
 	case isBinaryTable(t.sample):
 		ifMatrix := "give the rows and the columns different names, and add --graph-format matrix"
-		if m := t.apparentShape(); m.otherLabel() != "" {
+		if m := t.apparentShape(); len(m.otherLabels()) == len(m.rows) {
 			ifMatrix = "add --graph-format matrix"
 		}
 		return table.Hinted("if each 1 links its row to its column, "+ifMatrix,

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // This file recognizes a matrix, and finds its titles and labels.
@@ -156,12 +158,13 @@ func fitsDiagonal(cells []string, row, size int) bool {
 	return !slices.ContainsFunc(cells, isSmaller)
 }
 
-// otherLabel returns the first label of a row that no column has as its title, or "" if there is none.
-func (m matrixShape) otherLabel() string {
+// otherLabels returns the labels of the rows that no column has as its title.
+func (m matrixShape) otherLabels() (labels []string) {
 	for _, r := range m.rows {
-		if m.titles != nil && m.labelColumns == 1 && !slices.Contains(m.titles, r.fields[0]) {
-			return r.fields[0]
+		isLabel := func(title string) bool { return norm.NFC.String(title) == norm.NFC.String(r.fields[0]) }
+		if m.titles != nil && m.labelColumns == 1 && !slices.ContainsFunc(m.titles, isLabel) {
+			labels = append(labels, r.fields[0])
 		}
 	}
-	return ""
+	return labels
 }

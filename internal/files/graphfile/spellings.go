@@ -17,8 +17,7 @@ const ifNameHint = "; if it is the name of a node, add --graph-format edgelist"
 type spellings struct {
 	unchecked bool // the user has said that the file is an edge list, so every name is accepted
 
-	hasHeader        bool // a header has titles for the nodes, so the file is not a list in brackets
-	hasChosenColumns bool // the columns of the nodes are those of Options.NodeColumns
+	hasHeader bool // a header has titles for the nodes, so the file is not a list in brackets
 
 	// nextToCheck lets add check each name only once. It is one more than the handle of the last name that was checked.
 	// New nodes get ascending handles, so a name with a smaller handle has already been checked.
@@ -59,11 +58,7 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 func (s *spellings) checkWord(text string, r record) error {
 	hasOnlyDigitsAndCommas := strings.Trim(text, "0123456789, ") == ""
 	if hasOnlyDigitsAndCommas {
-		hint := "write one edge per line, with the same separator in every line"
-		if !s.hasChosenColumns {
-			hint += ", or choose the columns of the nodes with --node-columns"
-		}
-		return errNotAnID(text, hint+ifNameHint)
+		return errNotAnID(text, "write one edge per line, with the same separator in every line"+ifNameHint)
 	}
 
 	if s.stray == nil && r.dictionary == "" { // a name before a dictionary is certainly intended

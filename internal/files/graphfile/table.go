@@ -97,8 +97,8 @@ func (t *textTable) readRecords() error {
 	switch t.format {
 	case AdjacencyList:
 		return t.readAdjacencyList()
-	case SIF:
-		return t.readSIF()
+	case SIF: // Cytoscape writes a kind of edge between a node and its neighbors
+		return t.readNeighbors(2)
 	case Matrix:
 		return t.readMatrix()
 	default:
