@@ -14,27 +14,31 @@ import (
 var wordAndColon = lazyre.New(`^\s*[\pL\pM\pN_.-]+ ?:(\s*$|\s+[\pL\pN_\["])`)
 
 // nameAndColon matches a line with any name before its colon. It also matches an edge of a node such as "Act 1: Rome".
-var nameAndColon = lazyre.New(`^\s*("[^"]*"|([^,;\t{: ]| +[^#,;{: ])+(:\w+)*):(\s*$|\s+[^\d\s]|\s+\d+\.\d+\.)`)
+var nameAndColon = lazyre.New(`^\s*("[^"]*"|([^,;\t{: ]| +[^#,;{: ])+(:\w+)*):(\s|$)`)
 
 // findColons sets t.hasColons and t.colonSeparator, given the first record.
 func (t *textTable) findColons(firstLine string) {
+	lines := t.src.firstLines()
 	nodes := make(map[string]bool)
-	var lists []string
+	var lists strings.Builder
 	allLinesFit := nameAndColon().MatchString(firstLine)
-	for _, line := range t.src.firstLines() {
+	for _, line := range lines {
 		node, list := cutAtColon(line)
-		mayBeEdge := nodes[node] || isInteger(firstWord(node))
-		allLinesFit = allLinesFit && !mayBeEdge && nameAndColon().MatchString(line)
+		allLinesFit = allLinesFit && nameAndColon().MatchString(line) && !isInteger(firstWord(node))
 		nodes[node] = true
-		lists = append(lists, list)
+		lists.WriteString(list + "\n")
 	}
 
-	t.hasColons = allLinesFit || wordAndColon().MatchString(firstLine)
-	t.colonSeparator = chooseColonSeparator(nodes, strings.Join(lists, "\n"))
+	// Lines with equally many separators are edges of such nodes, unless a neighbor has its own line.
+	var isNeighborListed bool
+	t.colonSeparator, isNeighborListed = chooseColonSeparator(nodes, lists.String())
+	rows, areEquallyWide := splitAll(lines, string(t.colonSeparator))
+	areEdges := areEquallyWide && t.colonSeparator != ' ' && len(columnSet(rows, 1)) > 0 && !isNeighborListed
+	t.hasColons = wordAndColon().MatchString(firstLine) || (allLinesFit && t.colonSeparator != 0 && !areEdges)
 }
 
 // chooseColonSeparator returns the one separator of the neighbors in lists, or 0 if all separators count.
-func chooseColonSeparator(nodes map[string]bool, lists string) rune {
+func chooseColonSeparator(nodes map[string]bool, lists string) (separator rune, isNeighborListed bool) {
 	separator, candidates := ' ', ",;|\t"
 	for node := range nodes {
 		if strings.Contains(node, " ") && !strings.HasPrefix(node, `"`) {
@@ -50,12 +54,13 @@ func chooseColonSeparator(nodes map[string]bool, lists string) rune {
 
 	// A neighbor that only begins with a node shows that the file has several separators, as in "a: b c, d".
 	for neighbor := range strings.FieldsFuncSeq(lists, func(r rune) bool { return r == separator || r == '\n' }) {
-		word := firstWord(neighbor)
-		if (isInteger(word) && separator != '|') || (nodes[word] && !nodes[strings.TrimSpace(neighbor)]) {
-			return 0
+		word, isNode := firstWord(neighbor), nodes[strings.TrimSpace(neighbor)]
+		if (isInteger(word) && separator != '|') || (nodes[word] && !isNode) {
+			return 0, false
 		}
+		isNeighborListed = isNeighborListed || isNode
 	}
-	return separator
+	return separator, isNeighborListed
 }
 
 // cutAtColon returns the node of a line, and its neighbors without brackets and without a comment.

@@ -11,8 +11,7 @@
 //
 // Whatever a step drops or assumes becomes one of the Graph's remarks. If a file is ambiguous, the error has a
 // Hint method that names the flag that resolves the ambiguity. plausible.go lists the signs that a table was misread,
-// and law_test.go states which tables must be read. Time and memory are linear in the size of the file, except for
-// sorting the nodes.
+// and law_test.go has the law of tables. Time and memory are linear in the size of the file, except for sorting.
 //
 // XML and JSON are parsed by the standard library. DOT is parsed here, because gonum's parser holds the whole
 // syntax tree in memory and has no limit on recursion.

@@ -11,15 +11,15 @@ import (
 
 // checkFirstColumn refuses a column that may precede the nodes.
 func (l *edgeList) checkFirstColumn(rows []record) error {
-	least, _ := widths(rows)
+	wide := slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return len(r.fields) < 3 })
 	isFraction := func(field string) bool { return isAnyNumber(field) && !isID(field) }
-	mayHaveThirdNode := least >= 3 && !columnHas(rows, 2, isFraction)
+	mayHaveThirdNode := 2*len(wide) > len(rows) && !columnHas(rows, 2, isFraction)
 
 	var content string
 	switch {
-	case mayHaveThirdNode && l.hasKeywordColumn(rows):
+	case mayHaveThirdNode && l.hasKeywordColumn(wide): // the other lines may have other keywords
 		content = "a keyword"
-	case mayHaveThirdNode && hasIndexColumn(rows):
+	case mayHaveThirdNode && len(wide) == len(rows) && hasIndexColumn(rows):
 		content = "an index"
 	case l.mayHaveTimes:
 		content = "times"

@@ -131,7 +131,7 @@ func (s *splitter) separatorCandidates(line string) string {
 		return "|"
 	case hasSpace && matches(`^[^,]*(,\+\pL[^,]*)+$`): // Rocketfuel has names such as "San+Jose,+CA4062"
 		return "\t"
-	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // in "gi|1 gi|2", the bars are part of the names
+	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // see examine
 		return "\t;,"
 	}
 	return "\t;,|"

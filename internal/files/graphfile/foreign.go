@@ -35,7 +35,6 @@ func signatures() []signature {
 		{format: "ARFF", pattern: `(?i)@relation\s` + laterLine + `\s*@attribute\s`},
 		{format: "BRITE", pattern: `Topology: *\( *\d+ Nodes`},
 		{format: "DIMACS", pattern: `(c( .*)?\n+)*p +(edge|edges|col|sp|max|min|tw|cnf) +\d+ +\d+\s*\n`},
-		{format: "DIMACS", pattern: `(c( .*)?\n+)*[ae] +\d+ +\d+`, extensions: []string{".col", ".clq", ".gr"}},
 		{format: "GDF", pattern: `(?i)nodedef>`},
 		{format: "LGL", pattern: `#`, extensions: []string{".lgl"}},
 		{format: "Mermaid", pattern: `(graph|flowchart) +(TD|TB|BT|LR|RL)\b` + laterLine + `.*(--|==)`},
@@ -96,7 +95,7 @@ func (t *textTable) isMETIS() bool {
 	nodes, _ := strconv.Atoi(counts.fields[0])
 	edges, _ := strconv.Atoi(counts.fields[1])
 
-	// With the number of its line before it, each row belongs to an adjacency list. Lines beyond the sample are unknown.
+	// With the number of its line before it, a row belongs to an adjacency list. Lines beyond the sample are unknown.
 	lastNode := rows[len(rows)-1].line - counts.line
 	list := make([]record, len(rows))
 	entries, hasKnownNeighbor := 0, false

@@ -11,7 +11,6 @@ func TestForeignFormatsAreNamed(t *testing.T) {
 	for _, test := range []struct{ format, path, text string }{
 		{"DIMACS", "", "c roads\nc\np sp 3 2\na 1 2 803\na 2 3 158\n"},
 		{"DIMACS", "", "p edge 3 2\ne 1 2\ne 2 3\n"},
-		{"DIMACS", "x.col", "e 1 2\ne 2 3\n"},
 		{"YAML", "", "nodes:\n  ash:\n    peers:\n      elm:\n        latency-ms: 12.5\n"},
 		{"YAML", "", "# a lab\nname: lab\nnodes: # all\n\n  a: 1\n"},
 		{"YAML", "", "1:\n  2: 5\n"},

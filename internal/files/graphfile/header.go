@@ -182,15 +182,12 @@ func (h *header) confirm(rows []record) {
 		if !isWordAboveNumbers {
 			continue
 		}
-		if !recursAsNode || isTitleOfNumbers(table.ParseTitle(title)) {
+		parsed := table.ParseTitle(title)
+		if !recursAsNode || valueRank(parsed) >= 0 || parsed.NamesOtherQuantity() {
 			h.certain = true
 			return
 		}
 	}
-}
-
-func isTitleOfNumbers(title table.Title) bool {
-	return valueRank(title) >= 0 || title.NamesOtherQuantity()
 }
 
 // columnHas reports whether some field of a column passes a test.

@@ -68,8 +68,10 @@ func (w writtenTable) ambiguity() string {
 	switch {
 	case w.hasIDs() && (hasPlainNeighbors || (w.layout.format == EdgeList && !w.layout.hasKeyword())):
 		return w.ambiguityOfNumbers(rows)
-	case hasPlainNeighbors && least == 3 && most == 3 && columnsShareNothing:
+	case hasPlainNeighbors && least == most && most > 2 && len(rows) > 1 && columnsShareNothing:
 		return "a first neighbor that occurs in no other column is a kind of edge"
+	case w.layout.hasColons && hasSpacesInNames && least == most && most > 2 && len(rows) > 1 && columnsShareNothing:
+		return "a node, a colon and the first neighbor are one name, if all lines are equally long"
 	case w.separator == "|" && hasSpacesInNames && w.layout.format != Matrix && columnsShareNothing:
 		return "names with spaces between bars are names with bars between spaces"
 	}

@@ -19,7 +19,7 @@ func (t *textTable) chooseLayout() error {
 	case t.format != "":
 	case knowsColumns:
 		t.format = EdgeList
-	case t.hints.adjacency, t.hasColons, t.isMultiline():
+	case t.hints.adjacency, t.isMultiline(), t.hasColons && (shape.labelColumns == 0 || !shape.hasEmptyDiagonal()):
 		t.format = AdjacencyList
 	case t.hasAdjacencyExtension() && !shape.hasEmptyDiagonal() && t.fitsAdjacency(isMatrix):
 		t.format = AdjacencyList

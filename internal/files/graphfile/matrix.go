@@ -82,7 +82,7 @@ func (t *textTable) matrixColumns(m matrixShape) ([]int32, error) {
 	columns := make([]int32, len(titles))
 	for i, title := range titles {
 		if _, found := t.nodes.find(title); found {
-			return nil, table.Hinted("give each column its own title", "the column %s appears twice", table.Quote(title))
+			return nil, table.Hinted("give each column its own title", "two columns are called %s", table.Quote(title))
 		}
 		var err error
 		if columns[i], err = t.node(title); err != nil {

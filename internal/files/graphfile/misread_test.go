@@ -33,6 +33,8 @@ func TestTablesThatResembleOtherTablesAreRead(t *testing.T) {
 		"comments in a list":       {"", "# x: y, z\nC#: b c # d, e\nb:\n", "C#-b | C#-c"},
 		"aligned neighbors":        {"", "a:\tb\t\tc\n", "a-b | a-c"},
 		"colons in an edge":        {"", "Act 1: Rome,Al\nAct 1: Rome,Bo\n", "Act 1: Rome-Al | Act 1: Rome-Bo"},
+		"colons in all edges":      {"", "Rack 1: a,b,2\nRack 2: a,b,3\n", "Rack 1: a-b:2 | Rack 2: a-b:3"},
+		"colons in a matrix":       {"", "a: 0 1 0\nb: 1 0 1\nc: 0 1 0\n", "a-b:1 | b-c:1"},
 		"spaces between bars":      {"", "Oslo|New York\nNew York|Rome\n", "New York-Oslo | New York-Rome"},
 		"aligned IDs":              {"", "1\t\t2\n2\t\t3\n", "1-2 | 2-3"},
 		"empty cells and tabs":     {"", "\t1\t\n1\t\t1\n\t1\t\n", ones},
@@ -61,7 +63,7 @@ func TestARefusalNamesNoFlagThatWouldMisreadTheTable(t *testing.T) {
 		"False,True,False\nTrue,False,True\nFalse,True,False": `the cell "False" is not a number`,
 		",a,b,c\na,T,T,F\nb,T,F,T\nc,F,T,F\n":                 `3 edges, but only the nodes "T", "F"`,
 
-		"# a\n# GMT x\nNew York Washington, DC\nSt. Louis Rome\nRome Oslo\n": "line 4: the whole line would be one node",
+		"#\n# GMT x\nNew York Washington, DC\nSt. Louis Rome\nRome Oslo\n": "line 4: the whole line would be one node",
 	} {
 		_, err := Read(strings.NewReader(text), "", Options{})
 		require.ErrorContains(t, err, want)

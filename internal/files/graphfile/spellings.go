@@ -70,6 +70,8 @@ func (s *spellings) checkWord(text string, r record) error {
 	switch {
 	case hasControls(text):
 		return fmt.Errorf("%s is not a node ID: a name cannot contain control characters", table.Quote(text))
+	case isInteger(strings.TrimSuffix(text, ":")):
+		return errNotAnID(text, `write lines such as "1: 2, 3", without a title, and name each node in one way`)
 	case hasUnmatchedBracket(text) && !s.hasHeader:
 		return table.Hinted("write the edges without brackets"+ifNameHint,
 			"%s is not a node ID: it has an unmatched bracket", table.Quote(text))

@@ -23,9 +23,7 @@ type textTable struct {
 	hasColons      bool // a colon follows the first node of each line
 	colonSeparator rune // see chooseColonSeparator
 
-	// mayHaveTimes is set if it is ambiguous whether the first column has times or nodes; see findContacts.
-	mayHaveTimes bool
-
+	mayHaveTimes    bool // findContacts cannot tell whether the first column has times or nodes
 	beginsWithTimes bool // findContacts has set opts.NodeColumns, and not the user
 
 	// doubtfulComment is the number of the first comment line that could instead begin with a name, such as #go.
