@@ -40,8 +40,7 @@ func (l *edgeList) hasKeywordColumn(rows []record) bool {
 // hasIndexColumn reports whether the first column may be a row index. pandas counts rows from 0. R counts them from 1,
 // and quotes the numbers. Any other count shows only in its reading as edges, which has a self-loop or a third name.
 func hasIndexColumn(rows []record) bool {
-	precedesNames := !columnHas(rows, 0, isWord) && hasOnlyWords(rows, 1) && hasOnlyWords(rows, 2)
-	if precedesNames {
+	if !columnHas(rows, 0, isWord) && hasOnlyWords(rows, 1) && hasOnlyWords(rows, 2) { // a number before two names
 		return true
 	}
 
@@ -68,10 +67,11 @@ func (l *edgeList) checkLaterColumns(rows []record) error {
 	switch {
 	case hasRelationColumn(l.sample):
 		return errRelationColumn(l.sample)
-	case nodesHaveNames && hasThirdName && l.opts.EdgeColumn == "":
+	case nodesHaveNames && hasThirdName && l.opts.EdgeColumn == "" && l.sample[0].dictionary == "":
+		at := slices.IndexFunc(l.sample, func(r record) bool { return isWord(r.field(2)) || isWord(r.field(3)) })
 		return table.Hinted("add --graph-format adjlist if they have neighbors, --node-columns 2,3 if the first "+
 			"column has no nodes, or --node-columns 1,2 to ignore them\n"+blanksHint,
-			"the columns after the second can have nodes too")
+			"line %d: the columns after the second can have nodes too", l.sample[at].line)
 	}
 	return nil
 }

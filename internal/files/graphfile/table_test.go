@@ -225,7 +225,7 @@ func TestAmbiguousTables(t *testing.T) {
 		"index":                   {"0,0,1\n1,0,2\n2,1,2\n3,1,4\n", "can have an index", "--node-columns 2,3"},
 		"several keywords":        {"create 3\nconnect 0 1\nconnect 1 2\n", "a keyword", "--node-columns 2,3"},
 		"blanks in names":         {"New York 1 New York 2\n", "can have nodes too", "double quotes"},
-		"three names":             {"a b c\na c d\nb c d\n", "can have nodes too", "--node-columns"},
+		"three names":             {"a b\na c d\nb c d\n", "line 2: the columns after the second", "--node-columns"},
 		"blanks and a dictionary": {"Node 1 2 {}\n", "more than two fields precede", "double quotes"},
 		"a word among numbers":    {"1 2 3\n1 3 x\n", `line 2: "x" is not a number`, "--edge-column none"},
 		"thousands":               {"1;2;0,5\n1;3;1.234\n", "different decimal separators", "thousands"},
