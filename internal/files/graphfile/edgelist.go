@@ -74,8 +74,7 @@ func (t *textTable) readEdgeList() error {
 		l.remark("found no second node in %s", amount(l.loneRows, "line"))
 	}
 
-	hasSeparator := l.splitter.separator != 0
-	return l.spellings.check(&l.nodes, hasSeparator)
+	return l.spellings.check(&l.nodes, l.splitter.separator != 0)
 }
 
 // isID reports whether a text is an integer in any spelling that a node ID may have, such as 7, 007 or 7.0.

@@ -129,6 +129,8 @@ func (t *textTable) checkCells() error {
 		return nil
 	}
 
+	hasLoop := countLoops(t.sample, t.ends[0]) > 0
+	mayBeCells := hasLoop || !columnHas(t.sample[1:], t.ends[0], isNotBinary) // and not repeated edges
 	switch {
 	case isBinaryTable(t.sample):
 		ifMatrix := "give the rows and the columns different names, and add --graph-format matrix"
@@ -137,9 +139,9 @@ func (t *textTable) checkCells() error {
 		}
 		return table.Hinted("if each 1 links its row to its column, "+ifMatrix,
 			"the file is a table of 0 and 1, not a list of edges")
-	case t.nodes.len() == 2 && len(t.edges) > 2: // two nodes have one edge in each direction
+	case t.nodes.len() == 2 && len(t.edges) > 2 && mayBeCells: // two nodes have one edge in each direction
 		hint := "write one edge per line, or a square matrix of 0 and 1"
-		if countLoops(t.sample, t.ends[0]) == 0 { // the cells of a matrix would give self-loops
+		if !hasLoop {
 			hint += "; if the graph has only two nodes, add --graph-format edgelist"
 		}
 		return table.Hinted(hint, "the file has %d edges, but only the nodes %s", len(t.edges),

@@ -36,6 +36,7 @@ func TestTablesThatResembleOtherTablesAreRead(t *testing.T) {
 		"colons in all edges":      {"", "Rack 1: a,b,2\nRack 2: a,b,3\n", "Rack 1: a-b:2 | Rack 2: a-b:3"},
 		"colons in a matrix":       {"", "a: 0 1 0\nb: 1 0 1\nc: 0 1 0\n", "a-b:1 | b-c:1"},
 		"spaces between bars":      {"", "Oslo|New York\nNew York|Rome\n", "New York-Oslo | New York-Rome"},
+		"repeated edges":           {"", "a b\nb a\na b\n", "a-b"},
 		"aligned IDs":              {"", "1\t\t2\n2\t\t3\n", "1-2 | 2-3"},
 		"empty cells and tabs":     {"", "\t1\t\n1\t\t1\n\t1\t\n", ones},
 		"an empty diagonal":        {"", ",1,0\n1,,1\n0,1,\n", ones},

@@ -36,11 +36,10 @@ func (t *textTable) checkPlausible(readErr error) error {
 
 // checkForeign refuses a file with the syntax of another format.
 func (t *textTable) checkForeign() error {
-	name := t.foreignFormat()
-	if name == "" {
-		return nil
+	if name := t.foreignFormat(); name != "" {
+		return table.Hinted(convertHint, "the file is in the %s format, which is not supported", name)
 	}
-	return table.Hinted(convertHint, "the file is in the %s format, which is not supported", name)
+	return nil
 }
 
 // checkFractions refuses a decimal fraction as a node, because it is more likely a weight or a coordinate.
