@@ -71,7 +71,7 @@ func countTimestampColumns(rows []record) (count int) {
 func hasTimes(rows []record) (isPossible, isCertain bool) {
 	const minRows = 8 // fewer rows can look like contacts by chance
 	least, most := widths(rows)
-	times, second, third := columnNumbers(rows, 0), columnNumbers(rows, 1), columnNumbers(rows, 2)
+	times := columnNumbers(rows, 0)
 	selfContacts := countLoops(rows, 1)
 	hasManySelfContacts := 100*selfContacts > len(rows) // in more than 1% of the rows
 	if least != most || least < 3 || len(times) < len(rows) || hasManySelfContacts {
@@ -86,7 +86,7 @@ func hasTimes(rows []record) (isPossible, isCertain bool) {
 
 	// The first column of a sorted edge list ascends too, and its IDs need not occur in the second column. Consecutive
 	// numbers could be such IDs if all rows are different edges of one node, or if they reach the other numbers.
-	others := slices.Concat(second, third)
+	others := slices.Concat(columnNumbers(rows, 1), columnNumbers(rows, 2))
 	reachesOthers := len(others) > 0 && largest >= slices.Min(others)-1 && largest <= slices.Max(others)+1
 	couldBeIDs := isConsecutive && ((distinct == 1 && !repeatsEdges) || reachesOthers)
 
@@ -106,7 +106,7 @@ func hasTimes(rows []record) (isPossible, isCertain bool) {
 	}
 
 	// With few contacts among many nodes, the two columns share hardly any node, but their ranges are similar.
-	return differsFromNodes && isSeries && haveSimilarRanges(second, third), false
+	return differsFromNodes && isSeries && haveSimilarRanges(columnNumbers(rows, 1), columnNumbers(rows, 2)), false
 }
 
 // countLoops returns how many rows have the same field in the columns i and i+1.

@@ -34,7 +34,7 @@ func (s *splitter) examine(lines []string, opts Options) {
 	rows, areEquallyWide = splitAll(lines, "\t")
 	hasGaps := func(i int) bool { return columnSet(rows, i)[""] && len(columnSet(rows, i)) > 1 }
 	hasEmptyCells := areEquallyWide && len(columnSet(rows, 2)) > 0 && (hasGaps(0) || hasGaps(1))
-	if hasEmptyCells && opts.NodeColumns == "" { // the flag counts the columns of IDs without empty cells
+	if hasEmptyCells && (opts.NodeColumns == "" || opts.Header != HeaderYes) { // these two flags skip the empty corner
 		s.separator = cmp.Or(s.separator, '\t')
 	}
 }
@@ -131,7 +131,7 @@ func (s *splitter) separatorCandidates(line string) string {
 		return "|"
 	case hasSpace && matches(`^[^,]*(,\+\pL[^,]*)+$`): // Rocketfuel has names such as "San+Jose,+CA4062"
 		return "\t"
-	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // see examine
+	case hasSpace && !s.hasBarColumns && !strings.Contains(line, " | "): // the bars are parts of names
 		return "\t;,"
 	}
 	return "\t;,|"

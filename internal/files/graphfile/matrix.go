@@ -92,7 +92,7 @@ func (t *textTable) matrixColumns(m matrixShape) ([]int32, error) {
 	return columns, nil
 }
 
-// checkMatrix refuses a matrix that may be something else than the adjacency matrix of one set of nodes.
+// checkMatrix refuses a matrix that may be something other than the adjacency matrix of one set of nodes.
 func (t *textTable) checkMatrix(m matrixShape) error {
 	var cells []string
 	for _, r := range m.rows {
@@ -130,7 +130,7 @@ func (t *textTable) checkCells() error {
 	}
 
 	hasLoop := countLoops(t.sample, t.ends[0]) > 0
-	mayBeCells := hasLoop || !columnHas(t.sample[1:], t.ends[0], isNotBinary) // and not repeated edges
+	mayBeCells := hasLoop || !columnHas(t.sample[1:], t.ends[0], isNotBinary) // otherwise the edges are repeated
 	switch {
 	case isBinaryTable(t.sample):
 		ifMatrix := "give the rows and the columns different names, and add --graph-format matrix"

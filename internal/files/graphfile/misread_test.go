@@ -57,6 +57,21 @@ func TestTablesThatResembleOtherTablesAreRead(t *testing.T) {
 	}
 }
 
+func TestFlagsThatAgreeWithAnIndexBetweenTabsChangeNoEdge(t *testing.T) {
+	const text = "\t0\t1\t2\n0\t5\t6\t3\n1\t6\t7\t4\n"
+	for opts, want := range map[Options]string{
+		{}:                   "5-6 | 6-7",
+		{NodeColumns: "2,3"}: "5-6 | 6-7",
+		{Header: HeaderYes}:  "5-6 | 6-7",
+
+		{NodeColumns: "2,3", Header: HeaderYes}: "5-6:3 | 6-7:4",
+	} {
+		g, err := Read(strings.NewReader(text), "", opts)
+		require.NoError(t, err, opts)
+		assert.Equal(t, want, graphText(g), opts)
+	}
+}
+
 func TestARefusalNamesNoFlagThatWouldMisreadTheTable(t *testing.T) {
 	for text, want := range map[string]string{
 		",V1,V2,V3\n1,0,1,0\n2,1,0,1\n3,0,1,0\n":              `no column has the title "1"`,

@@ -21,7 +21,7 @@ type textTable struct {
 
 	hints          commentHints
 	hasColons      bool // a colon follows the first node of each line
-	colonSeparator rune // see chooseColonSeparator
+	colonSeparator rune // the separator of the neighbors after a colon; 0 if all separators count
 
 	mayHaveTimes    bool // findContacts cannot tell whether the first column has times or nodes
 	beginsWithTimes bool // findContacts has set opts.NodeColumns, and not the user
@@ -57,7 +57,7 @@ func (t *textTable) read() error {
 		return err
 	}
 
-	// The splitter chooses the separator from a single line. In SIF, that line may be a node without neighbors, which
+	// The splitter chooses the separator from one record. In SIF, that record may be a node without neighbors, which
 	// has no separator, so look for tabs in the lines after it too.
 	if t.format == SIF && strings.Contains(t.src.beginning, "\t") {
 		t.splitter.separator = '\t'
