@@ -12,6 +12,7 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 )
 
@@ -47,6 +48,7 @@ func TestBadCommandLines(t *testing.T) {
 				err := checkCommandLine(t.Context(), clitest.WithoutNetworks(t), tt.args)
 				require.Error(t, err)
 				assert.Contains(t, text.Printable(err.Error()), tt.error)
+				assertCorrectionReplacesAdvice(t, err, rest)
 			}
 
 			code, stdout, stderr = execute(t, append([]string{"-o", "json"}, tt.args...)...)
@@ -61,6 +63,22 @@ func TestBadCommandLines(t *testing.T) {
 			assert.NotEmpty(t, d.Error)
 			assert.NotEmpty(t, d.Hint, "what next")
 		})
+	}
+}
+
+// assertCorrectionReplacesAdvice checks that the printed hints have either the error's own hint or a corrected command.
+func assertCorrectionReplacesAdvice(t *testing.T, err error, printed string) {
+	t.Helper()
+	own := problem.AdviceOf(err)
+	ownHint, _, _ := strings.Cut(own.Hint, "\n")
+	ownAdvice := text.Target{}.Hint(own)
+
+	for line := range strings.Lines(printed) {
+		hint := strings.TrimSpace(strings.TrimPrefix(line, "hint: "))
+		isCorrection := strings.HasPrefix(hint, "gossip ") && !strings.Contains(ownAdvice, hint)
+		if isCorrection && ownHint != "" {
+			assert.NotContains(t, printed, ownHint)
+		}
 	}
 }
 
@@ -88,6 +106,12 @@ func ofNearMisses() []badLine {
 		{"loss without %", words("simulate --loss 5"), "did you mean 5%?", ""},
 		{"coverage without %", words("send-message 1 x --wait --coverage 99"), "did you mean 99%?", ""},
 		{"latency without a unit", words("start-network --latency 50"), "missing a unit, as in 50ms", ""},
+		{"link after remove", words("remove link 1 2"), `unknown command "remove"`, "gossip disconnect 1 2\n"},
+		{"logs after show", words("show logs"), `unknown command "show"`, "gossip logs\n"},
+		{"faults after list", words("list faults"), `unknown command "list"`, "gossip faults\n"},
+		{"node after start", words("start node 2"), `no topology "node"`, "gossip restart-node 2\n"},
+		{"node after add", words("add node"), "add needs an amount", "gossip add-node\n"},
+		{"--size as -n", words("start-network --size 8"), "does not support --size", "start-network -n 8\n"},
 		{"latency too long", words("start-network --latency 2h"), "from 0 to 1h, such as", ""},
 	}
 }
@@ -105,17 +129,17 @@ func TestDashHintOnlyWhereThereAreArguments(t *testing.T) {
 
 func ofTheProgram() []badLine {
 	return []badLine{
-		{"unknown command", []string{"lst-nodes"}, `unknown command "lst-nodes"`, "did you mean list-nodes?"},
+		{"unknown command", []string{"lst-nodes"}, `unknown command "lst-nodes"`, "hint: gossip list-nodes\n"},
 		{"unknown command, nothing near", []string{"xyzzyxyzzy"}, `unknown command "xyzzyxyzzy"`,
 			"gossip --help"},
 		{"unknown command with flags", []string{"lst-nodes", "--bar"}, `unknown command "lst-nodes"`,
 			"list-nodes"},
 		{"what others call list-nodes", []string{"ls"}, `unknown command "ls"`,
-			"did you mean list-nodes or list-networks?"},
+			"gossip list-nodes\nhint: gossip list-networks\n"},
 		{"what others call stop", []string{"kill", "3"}, `unknown command "kill"`,
 			"gossip fault 'crash 3'\nhint: gossip remove-node 3\n"},
 		{"help for another's word", []string{"help", "neighbors"}, `unknown command "neighbors"`, "list-peers?"},
-		{"part of a command", []string{"start-net"}, `unknown command "start-net"`, "did you mean start-network?"},
+		{"part of a command", []string{"start-net"}, `unknown command "start-net"`, "gossip start-network\n"},
 		{"empty command", []string{""}, `unknown command ""`, "gossip --help"},
 		{"unknown flag", []string{"list-nodes", "--bar"}, "unknown flag: --bar", "gossip list-nodes --help"},
 		{"misspelled flag", []string{"start-network", "--protcol", "rumor"}, "unknown flag: --protcol",
@@ -159,9 +183,9 @@ func ofMessages() []badLine {
 			"such as 100%, 99.5% or 0.9", ""},
 		{"coverage x", []string{"send-message", "1", "-", "--wait", "--coverage", "x"}, "--coverage", ""},
 		{"coverage without wait", []string{"send-message", "1", "a", "--coverage", "90%"},
-			"--coverage requires --wait", "add --wait"},
+			"--coverage requires --wait", "--coverage 90% --wait\n"},
 		{"timeout without wait", []string{"send-message", "1", "-", "--timeout", "1s"},
-			"--timeout requires --wait", "add --wait"},
+			"--timeout requires --wait", "--timeout 1s --wait\n"},
 		{"timeout 0", []string{"send-message", "1", "a", "--wait", "--timeout", "0s"},
 			"--timeout must be positive", "10s"},
 		{"timeout x", []string{"send-message", "1", "a", "--wait", "--timeout", "10"},
@@ -202,17 +226,17 @@ func ofNodes() []badLine {
 func ofTopologies() []badLine {
 	return []badLine{
 		{"unknown kind", []string{"start-network", "randm"}, `there is no topology "randm"`,
-			`did you mean "random-regular"?`},
+			"start-network random-regular\n"},
 		{"odd product", []string{"start-network", "random", "3", "-n", "15"}, "must be even",
-			"14 or 16 nodes"},
-		{"degree too large", []string{"start-network", "random", "16"}, "16", "use degree"},
+			"random 3 -n 14\nhint: gossip start-network random 3 -n 16\n"},
+		{"degree too large", []string{"start-network", "random", "16"}, "16", "random -n 16\n"},
 		{"degree not a number", []string{"start-network", "random", "x"}, `not "x"`, "degree"},
 		{"a parameter too many", []string{"start-network", "random", "3", "4"}, `but also got "4"`,
 			"gossip start-network random 3 -n 4\n"},
 		{"no parameter", []string{"start-network", "circular", "3"}, "circular takes no argument",
 			"gossip start-network circular -n 3\n"},
 		{"probability without flag", []string{"start-network", "erdos", "0.3"}, "erdos takes no argument",
-			"set the edge probability with --edge-probability"},
+			"erdos --edge-probability 0.3\n"},
 		{"negative parameter", []string{"start-network", "random", "-3"},
 			"degree -3", ""},
 		{"flag of another kind", []string{"start-network", "circular", "--edge-probability", "0.5"},
@@ -241,7 +265,7 @@ func ofTopologies() []badLine {
 		{"timeout", []string{"start-network", "--timeout", "-1s"}, "--timeout", ""},
 		{"store limit", []string{"start-network", "--store-limit", "0"}, "--store-limit", "help start-network"},
 		{"unknown protocol", []string{"start-network", "--protocol", "plumtre"}, `no protocol "plumtre"`,
-			"did you mean plumtree?"},
+			"start-network --protocol plumtree\n"},
 		{"unknown protocol, nothing near", []string{"start-network", "--protocol", "xyzzy"},
 			`no protocol "xyzzy"`, "the protocols are flood, dedup"},
 		{"empty protocol", []string{"start-network", "--protocol", ""}, "cannot be empty",
@@ -249,7 +273,9 @@ func ofTopologies() []badLine {
 		{"protocol before topology", []string{"start-network", "randm", "--protocol", "xyzzy"},
 			`no protocol "xyzzy"`, ""},
 		{"unknown param", []string{"start-network", "--protocol", "rumor", "--param", "fanuot=2"},
-			`rumor has no parameter "fanuot"`, "its parameters are fanout, mode"},
+			`rumor has no parameter "fanuot"`, "--param fanout=2\n"},
+		{"unknown param, nothing near", []string{"start-network", "--protocol", "rumor", "--param", "xyzzy=2"},
+			`rumor has no parameter "xyzzy"`, "its parameters are fanout, mode"},
 		{"param of another protocol", []string{"start-network", "--param", "k=2"},
 			`flood has no parameter "k"`, "--param k=2 --protocol rumor\n"},
 		{"param out of bounds", []string{"start-network", "--protocol", "rumor", "--param", "fanout=0"},
@@ -293,7 +319,7 @@ func ofOthers() []badLine {
 		{"logs lines", []string{"logs", "-n", "-1"}, "--lines", ""},
 		{"describe nothing", []string{"describe-topology"}, "needs a topology", ""},
 		{"describe protocol", []string{"describe-protocol", "rumer"}, `no protocol "rumer"`,
-			"did you mean rumor?"},
+			"gossip describe-protocol rumor\n"},
 		{"describe two protocols", []string{"describe-protocol", "rumor", "flood"},
 			`unexpected argument "flood"`, ""},
 		{"bench argument", []string{"bench", "5"}, `unexpected argument "5"`, ""},

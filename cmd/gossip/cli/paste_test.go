@@ -39,6 +39,9 @@ var usersFiles = []string{"edges.csv", "graph.gml", "default.svg", "network.svg"
 // pasteable matches whatever a user might take for a command in a hint or a note.
 var pasteable = regexp.MustCompile(`(?m)^(?:hint|note|warning): .*?\b(gossip [a-z].*)$`)
 
+// correctedLine matches the hint that has the corrected form of a refused line.
+var correctedLine = regexp.MustCompile(`(?m)^hint: gossip .* --state-dir other$`)
+
 // folder is a working directory with two state directories, each with a running network of the name default.
 type folder struct {
 	t   *testing.T
@@ -96,6 +99,9 @@ func TestLongPastedHintsHarmNothing(t *testing.T) {
 		for _, match := range pasteable.FindAllStringSubmatch(output, -1) {
 			_, _ = f.run(match[1]) // a command may fail, as long as it does no harm
 			pasted++
+		}
+		if correctedLine.MatchString(output) {
+			assert.NotContains(t, output, "did you mean", "a guess stands beside the correction of %s", line)
 		}
 		require.Equal(t, before, f.unnamed(), "gossip %s\n%s", line, output)
 

@@ -9,11 +9,10 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// These limits bound the search, and the length of a hint.
+// These limits bound the search.
 const (
 	maxChecks      = 200
 	maxCorrections = 10 // in one line
-	maxCommands    = 3
 )
 
 // A candidate is a command line in which one mistake may be corrected.
@@ -84,7 +83,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found s
 	var errs []error // errs[i] is the error of improved[i]
 	for _, c := range candidates {
 		c.Line = s.Parse(c.Words())
-		isExhausted := len(s.seen) > maxChecks || len(found.commands) == maxCommands
+		isExhausted := len(s.seen) > maxChecks
 		if isExhausted || s.seen[c.String()] || s.overwrites(c.Line) {
 			continue
 		}

@@ -29,8 +29,8 @@ type suggestion struct {
 	commands []problem.Command // empty if no correction was found
 }
 
-// Advise improves the advice for a command line that was refused with err. Corrected lines replace its commands. Its
-// hint stays as their explanation, unless they have their own.
+// Advise improves the advice for a command line that was refused with err. Corrected lines replace all of that advice,
+// because it was written for the error alone, and may lead to another command.
 func (p Program) Advise(words []string, err error, advice problem.Advice) problem.Advice {
 	if p.Check(words) == nil { // Check does not see this mistake, so it cannot confirm a correction either
 		return advice
@@ -40,17 +40,13 @@ func (p Program) Advise(words []string, err error, advice problem.Advice) proble
 	r := refusal{Line: line, err: err, takesTopology: p.TakesTopology(line.Cmd)}
 	s := search{Program: p, typed: line, seen: map[string]bool{line.String(): true}}
 	found := s.correct(r, maxCorrections)
-	if found.commands == nil {
-		if reason := p.explainFlag(r); reason != "" {
-			return problem.Advice{Hint: reason}
-		}
-		return advice
+	if found.commands != nil {
+		return problem.Advice{Hint: found.reason, Commands: found.commands}
 	}
 
-	if found.reason != "" || r.unknownFlag() >= 0 { // the hint for an unknown flag is only a guess
-		advice.Hint = found.reason
+	if reason := p.explainFlag(r); reason != "" {
+		return problem.Advice{Hint: reason}
 	}
-	advice.Commands = found.commands
 	return advice
 }
 

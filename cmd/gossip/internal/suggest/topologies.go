@@ -69,14 +69,9 @@ func sizeAsArgument(r refusal) []candidate {
 		return nil
 	}
 
-	reason := sizeReason
-	if unfit, ok := errors.AsType[*topology.ParamError](r.err); ok { // the number may also be meant as the parameter
-		reason = unfit.Hint() + "; " + reason
-	}
-
 	for _, i := range slices.Backward(r.Arguments()) {
 		if item := r.Items[i]; numbers().MatchString(item.Value) && r.blames(item) {
-			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: reason}}
+			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: sizeReason}}
 		}
 	}
 	return nil

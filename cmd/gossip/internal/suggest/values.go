@@ -2,7 +2,6 @@ package suggest
 
 import (
 	"math"
-	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -26,10 +25,14 @@ var (
 	prefixedNode     = lazyre.New(`(?i)^(?:gossip-node|node|n)[-_ ]?(\d+)$`)
 )
 
-// respellValue corrects how a number, a range, a node or the name of an image is written.
+// respellValue corrects how a number, a range or a node is written.
 func respellValue(r refusal) (candidates []candidate) {
 	for _, i := range r.blamed() {
 		item := r.Items[i]
+		if !item.HasValue {
+			continue
+		}
+
 		start := strings.Index(item.Value, "=") + 1 // skip the name of a parameter
 		name, value := item.Value[:start], item.Value[start:]
 
@@ -44,9 +47,6 @@ func respellValue(r refusal) (candidates []candidate) {
 		}
 		if thousands().MatchString(value) {
 			spellings = append(spellings, strings.NewReplacer(",", "", "_", "").Replace(value))
-		}
-		if item.Name == "plot" && value != "" {
-			spellings = append(spellings, strings.TrimSuffix(value, filepath.Ext(value))+".png")
 		}
 		if !item.IsArgument() && bareNumbers().MatchString(value) {
 			spellings = append(spellings, withUnits(item.Name, value)...)

@@ -66,7 +66,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"test -w echo --bin sh --search --nemesis-interval 2", "", "does not take --nemesis-interval"},
 		{"test -w echo --bin sh --search --latency-dist uniform", "", "--latency-dist needs --latency"},
 		{"test -w echo --bin sh --search --availability total", "", "does not take --availability"},
-		{"-w g-countr -- sh", "", "did you mean g-counter"},
+		{"-w g-countr -- sh", "", "gossip judge -w g-counter -- sh"},
 		{"-n 1001 -- sh", "", "--num-nodes"},
 		{"--rate 0 -- sh", "", "less than one operation"},
 		{"--rate NaN -- sh", "", "--rate"},

@@ -18,7 +18,7 @@ func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 	t.Parallel()
 	const swim = "--membership swim "
 	for line, want := range map[string]string{
-		"--detect 5s":                     "hint: add --membership swim",
+		"--detect 5s":                     "hint: gossip advise --detect 5s --membership swim",
 		"--latency 5ms":                   "--latency applies only to advice on failure detection",
 		"--membership static --pause 5s":  "membership static detects no failures",
 		"--membership hyparview":          "gossip simulate --membership hyparview",
