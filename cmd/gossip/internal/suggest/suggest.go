@@ -1,6 +1,7 @@
 package suggest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,7 +45,7 @@ func (p Program) Advise(words []string, err error, advice problem.Advice) proble
 		return problem.Advice{Hint: found.reason, Commands: found.commands}
 	}
 
-	if reason := p.explainFlag(r); reason != "" {
+	if reason := cmp.Or(p.explainFlag(r), explainResultFile(r)); reason != "" {
 		return problem.Advice{Hint: reason}
 	}
 	return advice
@@ -70,6 +71,26 @@ func (p Program) explainFlag(r refusal) string {
 		}
 		if err := p.Check(c.Words()); err != nil && len(added) > 0 {
 			return fmt.Sprintf("%s would be %s here, but then: %v", r.Items[i].Flag, strings.Join(added, " "), err)
+		}
+	}
+	return ""
+}
+
+// explainResultFile says how a table gets into a file, for a line such as simulate --csv out.csv. There is no corrected
+// line, because a pasted redirection would replace whatever that file holds.
+func explainResultFile(r refusal) string {
+	formats := offeredValues(r.Cmd, "output")
+	if !slices.Contains(formats, "csv") { // the command prints no table, so the file may be meant for something else
+		return ""
+	}
+
+	guessedFlags := slices.Concat(formats, []string{"out", "output-file", "save", "export"})
+	for _, i := range r.blamed() {
+		item := r.Items[i]
+		isGuessed := item.IsUnknown && item.HasValue && slices.Contains(guessedFlags, item.Name)
+		isFileAsFormat := item.Name == "output" && fileName().MatchString(item.Value)
+		if (isGuessed || isFileAsFormat) && !imageName().MatchString(item.Value) {
+			return "-o chooses the format, and the shell writes the file: redirect the output of -o csv or -o json"
 		}
 	}
 	return ""
