@@ -169,7 +169,7 @@ func complaintOf(hint *Hint, quote string) Complaint {
 	lower := lowerASCII(quote)
 	c := Complaint{Hint: hint, Member: find(memberSlots, quote, lower)}
 	isOfJoin := hint.Class == OfSetup && strings.Contains(lower, "failed to join ")
-	c.IsOfStart = hint.Class == OfStart || hint == cannotStart || isOfJoin
+	c.IsOfStart = hint.Class == OfStart || hint.isFatal || isOfJoin
 
 	c.Sender = HostOf(find(senderSlots, quote, lower))
 	c.Target = find(targetSlots, quote, lower)

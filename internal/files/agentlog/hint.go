@@ -18,6 +18,9 @@ type Hint struct {
 	// HasTwoEnds says that the writer of a line is as likely to be at fault as the member that the line names.
 	HasTwoEnds bool
 
+	// isFatal says that the agent exits, or runs without gossip, after such a line.
+	isFatal bool
+
 	// phrases are regular expressions for the lines in lower case. Each must begin with the words to search for. They
 	// come from the sources of memberlist, Serf and dskit, and from the logs of Consul, Nomad and Alertmanager.
 	phrases []string

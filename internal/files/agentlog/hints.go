@@ -17,7 +17,7 @@ var (
 // hints has all hints. The first one that matches a line counts.
 var hints = []*Hint{
 	JoinSucceeded, normal,
-	noAddress, portInUse,
+	noAddress, noAddressOnInterfaces, portInUse,
 	otherKey, noEncryption, unencrypted, otherTLS, otherLabel, otherDatacenter, SameName, sameID,
 	joinNotResolved, joinRefused, joinUnreachable, joinRejected, joinFailed, Isolated,
 	UnexpectedPing, SameAddress, Unreachable, NoUDP, NoReplies, NoTCP, cannotSend,
@@ -27,18 +27,27 @@ var hints = []*Hint{
 // These hints are about an agent that does not start.
 var (
 	noAddress = &Hint{
-		Name: "no address", Class: OfStart,
+		Name: "no address", Class: OfSetup, isFatal: true,
 		Meaning:  "the agent finds no address to advertise",
 		Remedy:   "Set the advertised address to one at which the other members can reach this agent.",
 		Settings: advertiseSettings,
 		phrases: []string{
 			`final advertise address`, `no private ip(v[46])? address`, `multiple private ip`,
-			`no useable address found`, `failed to parse advertise address`, `deduce an advertise address`,
-			`defaulting advertise to localhost`, `advertise address cannot be`,
+			`failed to parse advertise address`, `defaulting advertise to localhost`, `advertise address cannot be`,
+			`error running .*no useable address found`,
 		},
 	}
+
+	// noAddressOnInterfaces is for the lines after which an agent may go on with another address.
+	noAddressOnInterfaces = &Hint{
+		Name: noAddress.Name, Class: OfStart,
+		Meaning:  "the agent cannot choose an address from its network interfaces",
+		Remedy:   noAddress.Remedy,
+		Settings: advertiseSettings,
+		phrases:  []string{`no useable address found`, `deduce an advertise address`},
+	}
 	portInUse = &Hint{
-		Name: "cannot listen", Class: OfStart,
+		Name: "cannot listen", Class: OfSetup, isFatal: true,
 		Meaning: "the agent cannot listen on its gossip port",
 		Remedy:  "Check that no other process uses the port, and that the bind address belongs to this host.",
 		phrases: []string{
@@ -48,7 +57,7 @@ var (
 
 	// cannotStart is for the reasons that no other hint has.
 	cannotStart = &Hint{
-		Name: "cannot start", Class: OfAgent,
+		Name: "cannot start", Class: OfAgent, isFatal: true,
 		Meaning: "the agent cannot start memberlist or Serf",
 		Remedy:  "Correct what the end of the quoted line reports.",
 		phrases: []string{

@@ -45,7 +45,7 @@ func (w weighing) describe(c clue, status Status) Warning {
 	warning.origin = w.originOf(c, writers.values, subjects.values)
 	warning.focus = w.focusOf(c, status)
 	warning.namesNoCause = c.hint == agentlog.UnknownError || w.isOfSpareAddress(c)
-	warning.isOverByJoin = status == Transient && c.onlyAt(w.isOpen).lines == nil
+	warning.isOverByJoin = status == Transient && c.mayBeOfNormalStart() && c.onlyAt(w.isOpen).lines == nil
 	return warning
 }
 
@@ -161,7 +161,7 @@ func (w weighing) focusOf(c clue, status Status) string {
 		return someNames(names.values) + " has not joined the pool."
 	case isProven && len(names.values) > 1:
 		return someNames(names.values) + " have not joined the pool."
-	case failedJoins.lines != nil:
+	case !isProven && failedJoins.lines != nil && c.mayBeOfNormalStart():
 		return "These lines show no later success. If there was one, the errors of a start are normal."
 	case w.isOfSpareAddress(c):
 		return "The agent is in the pool, so this may be the old address of a member that was replaced."
@@ -179,7 +179,7 @@ func (w weighing) focusOf(c clue, status Status) string {
 // isOfSpareAddress reports whether a clue is about a join address that its writer did not need.
 func (w weighing) isOfSpareAddress(c clue) bool {
 	_, hasJoined := w.joined[writerOf(c.lines[0])]
-	return c.hint.Class == agentlog.OfStart && hasJoined
+	return c.mayBeOfNormalStart() && hasJoined
 }
 
 // commonEnd returns the only agent that is at an end of all lines of a clue, if these are about several members.

@@ -112,6 +112,39 @@ func TestAFatalErrorDoesNotCountAsStopped(t *testing.T) {
 	r := diagnoseText(t, agentLogs(true, "")+fatal+"\n")
 
 	assert.Contains(t, answerOf(t, r), "Likely cause: the agent cannot start")
+	assert.NotContains(t, answerOf(t, r), "normal")
+}
+
+func TestAnAgentThatCannotStartIsAWrongSetupUntilItJoins(t *testing.T) {
+	t.Parallel()
+	for _, fatal := range []string{
+		`Error starting agent: Failed to start TCP listener on "192.0.2.1" port 8301: bind: address already in use`,
+		"Error starting agent: Failed to get final advertise address: no useable address found for interfaces [lo]",
+		"error running loki: no useable address found for interfaces [eth0 en0]",
+		"Failed to join 192.0.2.2: No installed keys could decrypt the message",
+	} {
+		failure := agentLine("oak", 1, "ERROR", "agent: "+fatal)
+		r := diagnoseText(t, failure)
+		assert.Equal(t, WrongSetup, r.Verdict, fatal)
+		assert.NotContains(t, answerOf(t, r), "normal", fatal)
+
+		r = diagnoseText(t, failure+agentLine("oak", 60, "INFO", "agent: Join cluster completed"))
+		assert.Contains(t, answerOf(t, r), "Earlier in the logs", fatal)
+		assert.NotContains(t, answerOf(t, r), "normal", fatal)
+	}
+}
+
+func TestAnAgentThatGoesOnWithAnotherAddressHasOnlyALikelyCause(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{
+		`level=warn component=cluster err="couldn't deduce an advertise address: no private IP found"`,
+		`level=warn msg="falling back to localhost" err="no useable address found for interfaces [eth0 en0]"`,
+	} {
+		r := diagnoseText(t, line+"\n")
+
+		assert.Equal(t, CannotTell, r.Verdict, line)
+		assert.Contains(t, answerOf(t, r), "Likely cause: the agent cannot choose an address", line)
+	}
 }
 
 func TestAPeerThatStartedLateIsNotListedWithADeadOne(t *testing.T) {

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/base/text"
 	"gossip/internal/files/agentlog"
 )
 
@@ -67,37 +69,66 @@ func firstLines(log string, count int) string {
 	return strings.Join(lines[:min(count, len(lines))], "")
 }
 
-func TestNoPartOfLogsWithARightSetupShowsAWrongOne(t *testing.T) {
-	t.Parallel()
-	diagnoses := 0
-	check := func(files []string, paste string) {
+// diagnoseParts diagnoses a set as a whole, and in the parts that a user might have. The label names the part.
+func diagnoseParts(t *testing.T, set string, check func(r *Report, label string)) {
+	diagnose := func(files []string, paste string) {
 		logs, err := agentlog.Read(t.Context(), files, strings.NewReader(paste))
 		if err != nil { // the part has no line of memberlist
 			require.ErrorContains(t, err, "cannot diagnose")
 			return
 		}
-
-		diagnoses++
-		r := Diagnose(logs, Options{})
-		assert.False(t, r.has(ShowsWrongSetup) || r.Verdict == WrongSetup, "%v\n%s", files, paste)
+		check(Diagnose(logs, Options{}), fmt.Sprintf("%s %v\n%s", set, files, paste))
 	}
 
-	for _, set := range setsWithoutAWrongSetup(t) {
-		whole, err := filepath.Glob(filepath.Join(set, "*.log"))
-		require.NoError(t, err)
-		require.NotEmpty(t, whole, set)
+	whole, err := filepath.Glob(filepath.Join(set, "*.log"))
+	require.NoError(t, err)
+	require.NotEmpty(t, whole, set)
 
-		for _, files := range [][]string{whole, withoutInfo(t, whole)} {
-			check(files, "")
-			check(rewritten(t, files, func(log string) string { return firstLines(log, 15) }), "")
+	for _, files := range [][]string{whole, withoutInfo(t, whole)} {
+		diagnose(files, "")
+		diagnose(rewritten(t, files, func(log string) string { return firstLines(log, 15) }), "")
 
-			for _, file := range files {
-				check([]string{file}, "")
-				for _, paste := range pastesOf(contentOf(t, file)) {
-					check([]string{"-"}, paste)
-				}
+		for _, file := range files {
+			diagnose([]string{file}, "")
+			for _, paste := range pastesOf(contentOf(t, file)) {
+				diagnose([]string{"-"}, paste)
 			}
 		}
 	}
+}
+
+func TestNoPartOfLogsWithARightSetupShowsAWrongOne(t *testing.T) {
+	t.Parallel()
+	diagnoses := 0
+	for _, set := range setsWithoutAWrongSetup(t) {
+		diagnoseParts(t, set, func(r *Report, label string) {
+			diagnoses++
+			assert.False(t, r.has(ShowsWrongSetup) || r.Verdict == WrongSetup, label)
+		})
+	}
 	assert.Greater(t, diagnoses, 3000)
+}
+
+func TestNoPartOfLogsCallsAProvenCauseNormal(t *testing.T) {
+	t.Parallel()
+	sets, err := filepath.Glob(filepath.Join("testdata", "setup", "*"))
+	require.NoError(t, err)
+
+	proven := 0
+	for _, set := range sets {
+		diagnoseParts(t, set, func(r *Report, label string) {
+			for _, w := range r.warnings() {
+				if w.Status != ShowsWrongSetup && w.hint.Class != agentlog.OfSetup {
+					continue
+				}
+				proven++
+
+				var out strings.Builder
+				w.write(text.Page{Writer: &out})
+				assert.NotContains(t, out.String(), "normal", label)
+				assert.NotContains(t, w.note().Text, "normal", label)
+			}
+		})
+	}
+	assert.Greater(t, proven, 200)
 }
