@@ -168,14 +168,15 @@ func quoteOf(message string, position int) string {
 func complaintOf(hint *Hint, quote string) Complaint {
 	lower := lowerASCII(quote)
 	c := Complaint{Hint: hint, Member: find(memberSlots, quote, lower)}
-	isOfJoin := hint.Class == OfSetup && strings.Contains(lower, "failed to join ")
-	c.IsOfStart = hint.Class == OfStart || hint.isFatal || isOfJoin
+	isOfJoin := strings.Contains(lower, "failed to join ")
+	c.IsOfStart = hint.Class == OfStart || hint.isFatal || (isOfJoin && hint.Class == OfSetup)
 
 	c.Sender = HostOf(find(senderSlots, quote, lower))
 	c.Target = find(targetSlots, quote, lower)
 
 	isWordOfSentence := !strings.ContainsAny(c.Target, ".:") && hint != joinNotResolved
-	if isWordOfSentence || strings.Contains(c.Target, " ") {
+	isOnlySeed := isOfJoin && c.Member != "" // the address has refused the join, and need not be that of the member
+	if isWordOfSentence || isOnlySeed || strings.Contains(c.Target, " ") {
 		c.Target = ""
 	}
 	return c

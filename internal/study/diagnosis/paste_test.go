@@ -157,3 +157,15 @@ func TestAPeerThatStartedLateIsNotListedWithADeadOne(t *testing.T) {
 
 	assert.Equal(t, []string{"192.0.2.2:9094"}, r.Pools[0].Warnings[0].Addresses)
 }
+
+func TestAMemberIsNotShownWithTheAddressOfTheSeedThatRefusedIt(t *testing.T) {
+	t.Parallel()
+	const refusal = "memberlist: Failed to join 192.0.2.1: Member 'yew' has conflicting node ID 'x' with member 'elm'"
+
+	alone := diagnoseText(t, refusal+"\n")
+	assert.Equal(t, []string{"yew"}, alone.Pools[0].Warnings[0].Members)
+	assert.Empty(t, alone.Pools[0].Warnings[0].Addresses)
+
+	withMembers := diagnoseText(t, agentLogs(true, agentLine("oak", 1190, "ERROR", refusal)))
+	assert.Contains(t, answerOf(t, withMembers), "about yew (192.0.2.3)")
+}
