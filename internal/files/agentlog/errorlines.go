@@ -56,8 +56,10 @@ func (t *complaintTable) id(c Complaint, quote string) int32 {
 func (f *fileReader) addComplaint(s *stream, l *line) {
 	g := s.current()
 
-	// Alertmanager has no other line for a successful join. Its own name is known only from lines with a time.
-	if l.kind == notified && l.precision != noTime && f.names.id(l.name) != g.own {
+	// Alertmanager has no line for a successful join, but it names its peers as they join, and at each push/pull. Its
+	// own name is known only from lines with a time.
+	isSync := l.kind == mentioned && l.software == alertmanager && l.complaint.Hint == nil
+	if (l.kind == notified || isSync) && l.precision != noTime && f.names.id(l.name) != g.own {
 		l.complaint = Complaint{Hint: JoinSucceeded}
 	}
 

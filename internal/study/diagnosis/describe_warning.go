@@ -22,11 +22,8 @@ func (w weighing) describe(c clue, status Status) Warning {
 		Cause:   c.hint.Name,
 		Status:  status,
 		Line:    c.lines[0].Quote,
-		Remedy:  c.hint.Remedy,
+		Remedy:  w.remedyOf(c),
 		hint:    c.hint,
-	}
-	if setting := c.hint.Settings[w.Product]; setting != "" {
-		warning.Remedy += " The setting is " + setting + "."
 	}
 
 	var members, addresses, subjects, writers distinct
@@ -47,6 +44,24 @@ func (w weighing) describe(c clue, status Status) Warning {
 	warning.namesNoCause = c.hint == agentlog.UnknownError || w.isOfSpareAddress(c)
 	warning.isOverByJoin = status == Transient && c.mayBeOfNormalStart() && c.onlyAt(w.isOpen).lines == nil
 	return warning
+}
+
+// remedyOf returns what to do about a clue, in the terms of the pool's product.
+func (w weighing) remedyOf(c clue) string {
+	remedy := c.hint.Remedy
+	if setting := c.hint.Settings[w.Product]; setting != "" {
+		remedy += " The setting is " + setting + "."
+	}
+
+	const retries = "Alertmanager retries the address of a former member for six hours by default, which does no harm."
+	isOfJoinAddress := c.mayBeOfNormalStart() && c.lines[0].Target != ""
+	switch {
+	case w.Product != agentlog.Alertmanager || !isOfJoinAddress:
+		return remedy
+	case w.isOfSpareAddress(c):
+		return retries + " If a member should still run at this address, check that agent."
+	}
+	return remedy + " " + retries
 }
 
 // asShown returns the hint that has the right words for the product of the pool.

@@ -169,3 +169,55 @@ func TestAMemberIsNotShownWithTheAddressOfTheSeedThatRefusedIt(t *testing.T) {
 	withMembers := diagnoseText(t, agentLogs(true, agentLine("oak", 1190, "ERROR", refusal)))
 	assert.Contains(t, answerOf(t, withMembers), "about yew (192.0.2.3)")
 }
+
+// retriesOfAlertmanager returns a minute in which an Alertmanager tries an address in vain, and a further line at a
+// second of that minute.
+func retriesOfAlertmanager(reason string, furtherAt int, further string) (lines string) {
+	const format = `ts=2026-03-05T10:00:%02d.000Z level=debug component=cluster memberlist="%s\n"`
+	const failure = "[DEBUG] memberlist: Failed to join 192.0.2.3: dial tcp 192.0.2.3:9094: "
+	for second := range 60 {
+		if second%10 == 5 {
+			lines += fmt.Sprintf(format+"\n", second, failure+reason)
+		}
+		if second == furtherAt {
+			lines += fmt.Sprintf(format+"\n", second, further)
+		}
+	}
+	return lines
+}
+
+func TestAnAlertmanagerWithALivePeerGetsNoAdviceAboutFirewalls(t *testing.T) {
+	t.Parallel()
+	const sync = "[DEBUG] memberlist: Initiating push/pull sync with: 01B 192.0.2.2:9094"
+	for _, reason := range []string{"i/o timeout", "connect: connection refused", "connect: no route to host"} {
+		for _, syncAt := range []int{0, 30, 59} {
+			r := diagnoseText(t, retriesOfAlertmanager(reason, syncAt, sync))
+
+			assert.NotRegexp(t, "Likely cause|firewall", answerOf(t, r))
+			assert.Contains(t, r.Pools[0].Warnings[0].Remedy, "the address of a former member")
+			assert.NotContains(t, r.Pools[0].Warnings[0].Remedy, "firewall")
+		}
+	}
+}
+
+func TestAnAlertmanagerWithoutASignOfAPeerGetsBothCauses(t *testing.T) {
+	t.Parallel()
+	for _, further := range []string{
+		"[DEBUG] memberlist: Initiating push/pull sync with:  192.0.2.2:9094", // a join has no name, and may yet fail
+		"[ERR] memberlist: Push/Pull with 01B failed: EOF",
+	} {
+		answer := answerOf(t, diagnoseText(t, retriesOfAlertmanager("i/o timeout", 0, further)))
+
+		assert.Regexp(t, "Likely cause.* firewall.* the address of a former member", answer)
+	}
+}
+
+// Serf also names the member when it tries to join a known one again.
+func TestANamedPushPullOfSerfIsNoSuccessfulJoin(t *testing.T) {
+	t.Parallel()
+	r := diagnoseText(t,
+		agentLine("oak", 1, "DEBUG", "memberlist: Initiating push/pull sync with: elm 192.0.2.2:8301")+
+			agentLine("oak", 1, "DEBUG", "memberlist: Failed to join 192.0.2.2: No installed keys could decrypt it"))
+
+	assert.Equal(t, WrongSetup, r.Verdict)
+}
