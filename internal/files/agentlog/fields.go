@@ -8,10 +8,10 @@ import (
 
 // fields holds what a line in JSON or logfmt says. The message may be a line of another logger.
 type fields struct {
-	time, level, message            string
-	module, caller, component, node string
-	host, container, program        string
-	details                         string // the fields that may have the reason of an error, each after a space
+	time, level, message              string
+	module, caller, component, node   string
+	host, container, program, service string
+	details                           string // the fields that may have the reason of an error, each after a space
 }
 
 // set stores a field. The names are those of hclog, go-kit, slog, logrus, zap, journald, Docker and log shippers.
@@ -35,6 +35,8 @@ func (f *fields) set(key, value string) {
 		f.node = value
 	case "component", "subsystem":
 		f.component = value
+	case "service":
+		f.service = value
 	case "err", "error", "reason", "addr", "addrs", "remote", "msgType", "now":
 		if value != "" {
 			f.details += " " + key + "=" + unescape(value)

@@ -6,6 +6,7 @@ var (
 	advertiseSettings = map[Product]string{
 		Consul: "advertise_addr", Nomad: "advertise.serf", Serf: "-advertise", Swarm: "--advertise-addr",
 		Dskit: "memberlist.advertise_addr", Alertmanager: "--cluster.advertise-address",
+		Alloy: "--cluster.advertise-address",
 	}
 	joinSettings = map[Product]string{
 		Consul: "retry_join", Nomad: "server_join", Serf: "-join or -retry-join",

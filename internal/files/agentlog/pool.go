@@ -41,6 +41,7 @@ const (
 	Nomad        Product = "Nomad"
 	Serf         Product = "Serf"
 	Dskit        Product = "Loki or Mimir"
+	Alloy        Product = "Alloy"
 	Alertmanager Product = "Alertmanager"
 	Swarm        Product = "Docker Swarm"
 	Memberlist   Product = "memberlist"

@@ -16,11 +16,12 @@ const (
 	nomad
 	alertmanager
 	dskit
+	alloy
 )
 
 var products = [...]Product{
 	anyMemberlist: Memberlist, swarm: Swarm, anySerf: Serf, serfAgent: Serf,
-	consul: Consul, nomad: Nomad, alertmanager: Alertmanager, dskit: Dskit,
+	consul: Consul, nomad: Nomad, alertmanager: Alertmanager, dskit: Dskit, alloy: Alloy,
 }
 
 // isVague reports whether lines of this software may be from one of several products.
@@ -41,6 +42,9 @@ func (l *line) readFields(f *fields) {
 	switch {
 	case strings.HasPrefix(f.caller, "memberlist_") || f.component == "memberlist TCPTransport":
 		l.setSoftware(dskit)
+	case f.component == "memberlist" && f.service == "cluster":
+		l.readModule(f.component)
+		l.setSoftware(alloy)
 	case f.component == "memberlist":
 		l.readModule(f.component)
 	case f.component == "cluster" && l.level == debugLevel:

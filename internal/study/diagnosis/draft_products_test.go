@@ -23,6 +23,7 @@ func TestADraftLeadsToTheSettingsThatTheProductHas(t *testing.T) {
 		agentlog.Memberlist:   {lan, "If you can change the program's memberlist.Config", true},
 		agentlog.Serf:         {lan, "-profile=wan", false},
 		agentlog.Alertmanager: {lan, "--cluster.probe-interval", false},
+		agentlog.Alloy:        {lan, "Alloy has no settings", false},
 		agentlog.Nomad: {
 			"--preset consul-wan -n 8 --latency 1ms --param gossip_nodes=4 --fault", "Nomad has no settings", false,
 		},

@@ -221,3 +221,19 @@ func TestANamedPushPullOfSerfIsNoSuccessfulJoin(t *testing.T) {
 
 	assert.Equal(t, WrongSetup, r.Verdict)
 }
+
+func TestOnlyProgramsThatUseUDPAreToldToOpenIt(t *testing.T) {
+	t.Parallel()
+	const message = "Was able to connect to yew over TCP but UDP probes failed, network may be misconfigured"
+	for format, cause := range map[string]string{
+		`level=warn msg="%s" caller=memberlist_logger.go:74`:                       "no replies", // Loki
+		`level=warn msg="%s" service=cluster subsystem=memberlist`:                 "no replies", // Alloy
+		`{"level":"warn","msg":"%s","service":"cluster","subsystem":"memberlist"}`: "no replies",
+		`level=warn msg="%s" subsystem=memberlist`:                                 "no UDP",
+	} {
+		r := diagnoseText(t, fmt.Sprintf(format+"\n", message))
+
+		assert.Equal(t, cause, r.Pools[0].Warnings[0].Cause, format)
+		assert.Equal(t, cause == "no UDP", strings.Contains(r.Pools[0].Warnings[0].Remedy, "UDP"), format)
+	}
+}

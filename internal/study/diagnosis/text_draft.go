@@ -38,7 +38,7 @@ func (i *Incident) draftRemarks(d *Draft) (sentences []string) {
 
 	hasLoss := slices.ContainsFunc(i.plan.faults, func(f plannedFault) bool { return f.observed != nil })
 	if hasLoss && i.plan.hasOnlyTCP {
-		sentences = append(sentences, "Loki and Mimir gossip over TCP, so a replay of their loss is rough.")
+		sentences = append(sentences, "These agents gossip over TCP, so a replay of their loss is rough.")
 	}
 	return append(sentences, i.plan.howToTune)
 }

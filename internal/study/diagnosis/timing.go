@@ -24,6 +24,7 @@ const (
 	tuneNothing = " has no settings for failure detection, so only removing the cause helps."
 	tuneNomad   = string(agentlog.Nomad) + tuneNothing
 	tuneSwarm   = string(agentlog.Swarm) + tuneNothing
+	tuneAlloy   = string(agentlog.Alloy) + tuneNothing
 	tuneSerf    = "Serf's agent has only one setting for failure detection: -profile=wan makes it slower and more " +
 		"tolerant. To try it, use --preset consul-wan --param gossip_nodes=4."
 	tuneAlertmanager = "Alertmanager has --cluster.probe-interval and --cluster.probe-timeout, but no flags for " +
@@ -53,6 +54,9 @@ func timingOf(p *agentlog.Pool) timing {
 		lan.howToTune = tuneSwarm
 	case agentlog.Alertmanager:
 		lan.howToTune = tuneAlertmanager
+	case agentlog.Alloy:
+		lan.hasOnlyTCP = true
+		lan.howToTune = tuneAlloy
 	default:
 		lan.howToTune = tuneLibrary
 	}
