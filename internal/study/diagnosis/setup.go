@@ -13,6 +13,8 @@ import (
 // only sign of the other failed probes.
 func lacksUDP(onlyTCP, all int) bool { return onlyTCP >= 3 && isNearlyAll(onlyTCP, all) }
 
+func (t trouble) answersOnlyOverTCP() bool { return lacksUDP(t.onlyTCP, t.accusations) }
+
 func isNearlyAll(part, all int) bool { return 10*part >= 9*all }
 
 // withSetup replaces a finding if a wrong setup explains the incident, and remembers that cause for the warnings.
@@ -35,7 +37,7 @@ func (e *evidence) withSetup(f finding) finding {
 	hasLinesOfUDP := slices.ContainsFunc(e.clues, func(c clue) bool { return c.hint == agentlog.NoUDP })
 	switch {
 	case !hasLinesOfUDP || e.countInfoLogs() == 0:
-	case slices.ContainsFunc(f.culprits, func(t trouble) bool { return t.kind == NoUDP }):
+	case slices.ContainsFunc(f.culprits, trouble.answersOnlyOverTCP):
 		e.causes[agentlog.NoUDP] = true
 	case f.verdict != HasCulprits && f.verdict != Partition && e.isUDPBlocked():
 		return e.blameSetup(agentlog.NoUDP)

@@ -146,6 +146,21 @@ func TestAMemberWithoutUDPStaysACulpritButGetsNoDraft(t *testing.T) {
 	assert.Nil(t, r.Draft)
 }
 
+func TestAProgramThatUsesNoUDPHasNoCulpritWithoutUDP(t *testing.T) {
+	t.Parallel()
+	files, _ := logsOf(t, "no-udp")
+	for _, product := range []agentlog.Product{agentlog.Alloy, agentlog.Dskit} {
+		logs, err := agentlog.Read(t.Context(), files, nil)
+		require.NoError(t, err)
+		logs.Pools[0].Product = product
+		r := Diagnose(logs, Options{})
+
+		assert.Equal(t, "alder (loses packets)", found(r), product)
+		assert.Contains(t, answerOf(t, r), "The replies need a new TCP connection", product)
+		assert.NotRegexp(t, "no UDP|over UDP|for UDP", answerOf(t, r), product)
+	}
+}
+
 // agentLine returns a line of Consul with the prefix of its agent.
 func agentLine(agent string, second int, level, message string) string {
 	module, _, _ := strings.Cut(message, ":")

@@ -113,7 +113,7 @@ func (e *evidence) classify(t *trouble, times []time.Duration, noise float64) {
 	crash, hasCrashed := e.lastingOutage(*t)
 
 	switch {
-	case lacksUDP(t.onlyTCP, t.accusations):
+	case t.answersOnlyOverTCP() && !e.hasOnlyTCP:
 		t.kind = NoUDP
 	case hasCrashed:
 		t.kind = Crashed
