@@ -23,6 +23,7 @@ type node struct {
 	watchedRead *history.Operation // the workload read that notePull watches; nil if there is none
 	downBy      string             // the text of the fault that last crashed the node
 	pausedBy    []int              // the numbers of the faults that currently pause the node
+	stackTrace  string             // the description of the first stack trace of a process that was taken down
 	links
 }
 
@@ -48,6 +49,14 @@ type instance struct {
 }
 
 func (n *node) isPaused() bool { return len(n.pausedBy) > 0 }
+
+// firstStackTrace describes the first stack trace that any process of a node has logged, or returns "".
+func (n *node) firstStackTrace() string {
+	if n.stackTrace != "" || n.instance == nil {
+		return n.stackTrace
+	}
+	return n.instance.process.StackTrace()
+}
 
 // clients returns all clients of a node.
 func (n *node) clients() []*client {
@@ -164,14 +173,15 @@ func (h *host) shutDown(n *node, fault string) {
 	in := n.instance
 	in.isLeaving = true
 	h.leaving = append(h.leaving, in)
-	in.process.CloseInput()
 	h.events.add(h.now+exitGrace, in.kill)
 	h.takeDown(n, fault)
+	in.process.CloseInput() // a stack trace that this causes, such as Python's EOFError, is not noted
 }
 
 // takeDown detaches a node from its process, records the crash, and ends the open requests of its clients.
 func (h *host) takeDown(n *node, fault string) {
 	in := n.instance
+	n.stackTrace = n.firstStackTrace()
 	n.instance = nil
 	n.downBy = fault
 	n.pausedBy = nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"math"
@@ -18,6 +19,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/judgetest"
+	"gossip/internal/judge/program"
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/link"
 )
@@ -166,9 +168,34 @@ func TestStackTraceInTheLog(t *testing.T) {
 			return errors.Join(tr.main(ctx, in, out), errors.New("Exception in thread 1: KeyError"))
 		})
 	}
-	assert.Equal(t, []string{"the logs of n0, n1 have a stack trace; the first ends with: " +
+	assert.Equal(t, []string{"the logs of n0, n1 have a stack trace; the first has: " +
 		"Exception in thread 1: KeyError"}, tr.result(t).Warnings)
 }
+
+func TestStackTraceOfAProcessBeforeARestartIsReported(t *testing.T) {
+	t.Parallel()
+	tr := &trial{nodes: 2, faults: []string{"crash 2 at 1s for 1s"}}
+	tr.change = func(c *Config) {
+		start := judgetest.Starter(tr.main)
+		starts := 0
+		c.Start = func(name string) (program.Process, error) {
+			process, err := start(name)
+			if name == "n1" {
+				starts++
+				process = withStackTrace{process, fmt.Sprintf("KeyError: %d", starts)}
+			}
+			return process, err
+		}
+	}
+	assert.Contains(t, tr.result(t).Warnings, "the log of n1 has a stack trace: KeyError: 1")
+}
+
+type withStackTrace struct {
+	program.Process
+	description string
+}
+
+func (p withStackTrace) StackTrace() string { return p.description }
 
 func TestLimits(t *testing.T) {
 	t.Parallel()

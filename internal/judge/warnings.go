@@ -2,8 +2,6 @@ package judge
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 	"time"
 
 	"gossip/internal/base/text"
@@ -94,31 +92,22 @@ func (h *host) warnOfLateFaults(r *Result) map[int]bool {
 	return hasWarning
 }
 
-// warnOfStackTrace warns of the live nodes whose logs have a stack trace near their end. Such an error is easy to
-// miss: if it ends only a background thread, the node goes on answering.
+// warnOfStackTrace warns of the nodes that have logged a stack trace. Such an error is easy to miss: if it ends only one
+// thread, the node goes on running.
 func (h *host) warnOfStackTrace(r *Result) {
-	// These texts begin the stack traces of Python, Java and Rust.
-	beginsTrace := func(line string) bool {
-		return strings.HasPrefix(line, "Traceback (most recent call last)") ||
-			strings.HasPrefix(line, "Exception in thread") || strings.Contains(line, "' panicked at ")
-	}
-
 	var ids []int
-	var lastLine string // of the first log with a stack trace
+	var first string // the description for the first of these nodes
 	for _, n := range h.nodes {
-		if n.instance == nil {
-			continue
-		}
-		if tail := n.instance.process.LogTail(); slices.ContainsFunc(tail, beginsTrace) {
+		if trace := n.firstStackTrace(); trace != "" {
 			ids = append(ids, n.id)
-			lastLine = cmp.Or(lastLine, excerpt(tail[len(tail)-1], excerptLength))
+			first = cmp.Or(first, excerpt(trace, excerptLength))
 		}
 	}
 
 	switch {
 	case len(ids) == 1:
-		r.Warn("the log of %s has a stack trace, and ends with: %s", h.cfg.Names.List(ids...), lastLine)
+		r.Warn("the log of %s has a stack trace: %s", h.cfg.Names.List(ids...), first)
 	case len(ids) > 1:
-		r.Warn("the logs of %s have a stack trace; the first ends with: %s", h.cfg.Names.List(ids...), lastLine)
+		r.Warn("the logs of %s have a stack trace; the first has: %s", h.cfg.Names.List(ids...), first)
 	}
 }

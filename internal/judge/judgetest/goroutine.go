@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"io"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -119,4 +120,8 @@ func (g *goroutine) LogTail() []string {
 		return []string{*line}
 	}
 	return nil
+}
+
+func (g *goroutine) StackTrace() string {
+	return program.DescribeStackTrace([]byte(strings.Join(g.LogTail(), "\n")))
 }

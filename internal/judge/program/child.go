@@ -80,6 +80,7 @@ func (c *child) Write(b []byte) (int, error) { return c.input.Write(b) }
 func (c *child) CloseInput()                 { _ = c.input.Close() }
 func (c *child) UnreadInput() int            { return unreadBytes(c.input) }
 func (c *child) LogTail() []string           { return c.log.tail() }
+func (c *child) StackTrace() string          { return c.log.stackTrace() }
 func (c *child) Pause()                      { c.signal(unix.SIGSTOP) }
 func (c *child) Resume()                     { c.signal(unix.SIGCONT) }
 

@@ -2,6 +2,7 @@ package program
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -50,6 +51,7 @@ type log struct {
 	end []byte
 
 	unechoed []byte // the beginning of a line that has not been passed to echo yet
+	trace    []byte // at most stackTraceBytes from the beginning of the first stack trace; empty if there was none
 }
 
 // collect reads from the pipe once, and returns the number of bytes.
@@ -64,7 +66,7 @@ func (l *log) collect(buffer []byte) int {
 	return n
 }
 
-// add passes new output to the file and to echo, and updates l.end. The caller holds l.mu.
+// add passes new output to the file and to echo, and updates l.trace and l.end. The caller holds l.mu.
 func (l *log) add(b []byte) {
 	if len(b) == 0 {
 		return
@@ -75,10 +77,21 @@ func (l *log) add(b []byte) {
 	if l.echo != nil {
 		l.echoLines(b)
 	}
+	l.noteStackTrace(b)
 
 	const endBytes = tailBytes + 1
 	l.end = append(l.end, lastBytes(b, endBytes)...)
 	l.end = lastBytes(l.end, endBytes)
+}
+
+// noteStackTrace adds new output to l.trace, if the first stack trace begins in it or has begun before.
+func (l *log) noteStackTrace(b []byte) {
+	if len(l.trace) == 0 {
+		b = fromStackTrace(slices.Concat(l.end, b)) // its first line may have begun in an earlier batch
+	}
+
+	room := stackTraceBytes - len(l.trace)
+	l.trace = append(l.trace, b[:min(len(b), room)]...)
 }
 
 // echoLines echoes each line that ends in b. A very long line is echoed in pieces.
@@ -97,10 +110,23 @@ func (l *log) echoLines(b []byte) {
 func (l *log) tail() []string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.catchUp()
+	return lastLines(l.end)
+}
+
+// stackTrace describes the first stack trace. It includes what is still in the pipe.
+func (l *log) stackTrace() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.catchUp()
+	return DescribeStackTrace(l.trace)
+}
+
+// catchUp adds what is in the pipe. The caller holds l.mu.
+func (l *log) catchUp() {
 	if !l.isClosed {
 		l.add(readRest(l.pipe))
 	}
-	return lastLines(l.end)
 }
 
 // close reads the rest of the log, and closes the pipe.

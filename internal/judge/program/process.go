@@ -32,4 +32,7 @@ type Process interface {
 	Wait() string
 	// LogTail returns the last lines that the program has written to standard error so far, without escaping them.
 	LogTail() []string
+	// StackTrace describes the first stack trace that the program has written to standard error so far, as
+	// DescribeStackTrace does.
+	StackTrace() string
 }
