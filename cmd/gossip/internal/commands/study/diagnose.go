@@ -25,8 +25,8 @@ import (
 
 const diagnoseHelp = `
 Find out from logs why members of a cluster cannot join, or are repeatedly declared failed (flapping). The command
-reads the logs of Consul, Serf, Nomad, Loki, Mimir, Alertmanager, Docker Swarm or another program that uses
-memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input. A few
+reads the logs of Consul, Serf, Nomad, Loki, Mimir, Alloy, Alertmanager, Docker Swarm or another program that
+uses memberlist. Give it the logs of as many agents as you can: files, directories, or - for standard input. A few
 pasted error lines are enough for a likely cause.
 
 The command gives one of these verdicts:
