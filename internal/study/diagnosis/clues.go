@@ -66,9 +66,6 @@ func (p *pool) isOwnPing(lines *agentlog.ErrorLines) bool {
 	return sender.IsLoopback() || isFromWriter || isFromTarget
 }
 
-// mayBeOfNormalStart reports whether an agent with the right setup writes the lines too, until it has joined.
-func (c clue) mayBeOfNormalStart() bool { return c.hint.Class == agentlog.OfStart }
-
 // only returns the part of a clue whose lines meet a condition.
 func (c clue) only(condition func(*agentlog.ErrorLines) bool) clue {
 	part := clue{hint: c.hint}

@@ -42,7 +42,7 @@ func (w weighing) describe(c clue, status Status) Warning {
 	warning.origin = w.originOf(c, writers.values, subjects.values)
 	warning.focus = w.focusOf(c, status)
 	warning.namesNoCause = c.hint == agentlog.UnknownError || w.isOfSpareAddress(c)
-	warning.isOverByJoin = status == Transient && c.mayBeOfNormalStart() && c.onlyAt(w.isOpen).lines == nil
+	warning.isOverByJoin = status == Transient && c.onlyAt(w.isOpen).lines == nil
 	return warning
 }
 
@@ -53,15 +53,15 @@ func (w weighing) remedyOf(c clue) string {
 		remedy += " The setting is " + setting + "."
 	}
 
-	const retries = "Alertmanager retries the address of a former member for six hours by default, which does no harm."
-	isOfJoinAddress := c.mayBeOfNormalStart() && c.lines[0].Target != ""
+	isOfJoinAddress := c.hint.Class == agentlog.OfStart && c.lines[0].Target != ""
 	switch {
 	case w.Product != agentlog.Alertmanager || !isOfJoinAddress:
 		return remedy
 	case w.isOfSpareAddress(c):
-		return retries + " If a member should still run at this address, check that agent."
+		return "Alertmanager retries the address of a former member for six hours by default, which does no harm. " +
+			"If a member should run there, check that it does, and that its gossip port can be reached."
 	}
-	return remedy + " " + retries
+	return remedy + " If this is the address of a former member, the retries do no harm."
 }
 
 // asShown returns the hint that has the right words for the product of the pool.
@@ -171,12 +171,13 @@ func (w weighing) focusOf(c clue, status Status) string {
 	}
 
 	isProven := status == ShowsWrongSetup
+	mayBeNormal := !isProven && c.hint.Class == agentlog.OfStart
 	switch {
 	case isProven && len(names.values) == 1:
 		return someNames(names.values) + " has not joined the pool."
 	case isProven && len(names.values) > 1:
 		return someNames(names.values) + " have not joined the pool."
-	case !isProven && failedJoins.lines != nil && c.mayBeOfNormalStart():
+	case mayBeNormal && failedJoins.lines != nil:
 		return "These lines show no later success. If there was one, the errors of a start are normal."
 	case w.isOfSpareAddress(c):
 		return "The agent is in the pool, so this may be the old address of a member that was replaced."
@@ -194,7 +195,7 @@ func (w weighing) focusOf(c clue, status Status) string {
 // isOfSpareAddress reports whether a clue is about a join address that its writer did not need.
 func (w weighing) isOfSpareAddress(c clue) bool {
 	_, hasJoined := w.joined[writerOf(c.lines[0])]
-	return c.mayBeOfNormalStart() && hasJoined
+	return c.hint.Class == agentlog.OfStart && hasJoined
 }
 
 // commonEnd returns the only agent that is at an end of all lines of a clue, if these are about several members.

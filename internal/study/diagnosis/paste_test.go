@@ -129,7 +129,7 @@ func TestAnAgentThatCannotStartIsAWrongSetupUntilItJoins(t *testing.T) {
 		assert.NotContains(t, answerOf(t, r), "normal", fatal)
 
 		r = diagnoseText(t, failure+agentLine("oak", 60, "INFO", "agent: Join cluster completed"))
-		assert.Contains(t, answerOf(t, r), "Earlier in the logs", fatal)
+		assert.Contains(t, answerOf(t, r), "The join succeeded later.", fatal)
 		assert.NotContains(t, answerOf(t, r), "normal", fatal)
 	}
 }

@@ -90,7 +90,7 @@ type Warning struct {
 
 	hint         *agentlog.Hint
 	namesNoCause bool // the lines are not understood, or do not keep their writer out of the pool
-	isOverByJoin bool // the lines are those of a normal start, and their writers have joined later
+	isOverByJoin bool // the writers could not start or join at first, but have joined later
 }
 
 // A Status says what a warning proves.

@@ -92,10 +92,18 @@ func (w Warning) write(page text.Page) {
 	}
 
 	if w.isOverByJoin {
-		page.Paragraph("The join succeeded later, which is normal.")
+		page.Paragraph("The " + w.laterJoin() + ".")
 		return
 	}
 	page.Paragraph(w.focus + " " + w.Remedy)
+}
+
+// laterJoin returns the words for errors that a join has ended. Only those of a start are normal.
+func (w Warning) laterJoin() string {
+	if w.hint.Class == agentlog.OfStart {
+		return "join succeeded later, which is normal"
+	}
+	return "join succeeded later"
 }
 
 // note returns a warning in one sentence.
@@ -103,7 +111,7 @@ func (w Warning) note() note.Note {
 	lines := text.Count(w.Lines, "line")
 	switch {
 	case w.isOverByJoin:
-		return note.Newf("the logs have %s with %q, but the join succeeded later, which is normal", lines, w.Phrase)
+		return note.Newf("the logs have %s with %q, but the %s", lines, w.Phrase, w.laterJoin())
 	case w.hint.IsVague:
 		return note.Newf("the logs have %s such as %q", lines, w.Line)
 	}
