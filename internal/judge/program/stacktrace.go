@@ -11,18 +11,23 @@ import (
 // stackTraceBytes is how much of a log is kept from the beginning of its first stack trace.
 const stackTraceBytes = 16 << 10
 
-// stackTraceSigns are in the first lines of the stack traces of Python, Java and Rust.
-var stackTraceSigns = []string{"Traceback (most recent call last)", "Exception in thread", " panicked at "}
+// pythonSign begins a stack trace of Python.
+const pythonSign = "Traceback (most recent call last)"
 
-// pythonException matches the line that ends a stack trace of Python, such as "KeyError: 'sum'". Other threads may log
-// between the lines of the trace, so its position does not identify it.
-var pythonException = lazyre.New(`(?m)^([\w.]+Error|[\w.]*Exception)(: .*|\r?$)`)
+// stackTraceSigns are in the first lines of the stack traces of Python, Java and Rust.
+var stackTraceSigns = []string{pythonSign, "Exception in thread", " panicked at "}
+
+// pythonException matches the line that ends a stack trace of Python, such as "KeyError: 'sum'" or "queue.Empty". Other
+// threads may log between the lines of the trace, so its position alone does not identify it.
+var pythonException = lazyre.New(`(?m)^(\w+\.)*[A-Z]+[a-z]\w*(: .*|\r?$)`)
 
 // DescribeStackTrace returns the line that names the error of the first stack trace in a log, or "" if there is no
 // trace. That is the first line of the trace, except for Python.
 func DescribeStackTrace(log []byte) string {
 	trace := fromStackTrace(log)
-	line := pythonException().Find(trace)
+	_, ofPython, _ := bytes.Cut(trace, []byte(pythonSign))
+
+	line := pythonException().Find(ofPython)
 	if line == nil {
 		line, _, _ = bytes.Cut(trace, []byte("\n"))
 	}

@@ -22,10 +22,11 @@ func TestTheFirstStackTraceIsDescribedWhateverFollowsIt(t *testing.T) {
 		"Python, the base class": {traceback + "Exception: unknown type\n", "Exception: unknown type"},
 		"Python, with CRLF":      {traceback + "AssertionError\r\n", "AssertionError"},
 		"Python, in a thread":    {"Exception in thread Thread-1:\n" + traceback + "a.b.JSONError: x\n", "a.b.JSONError: x"},
-		"Python, interleaved":    {"tick" + traceback + "tick\nKeyError: 'sum'\n", "KeyError: 'sum'"},
-		"Python, another name":   {traceback + "queue.Empty\n", "Traceback (most recent call last):"},
+		"Python, interleaved":    {"tick" + traceback + "tick\nINFO: sent\nKeyError: 'sum'\n", "KeyError: 'sum'"},
+		"Python, another name":   {traceback + "queue.Empty\n", "queue.Empty"},
+		"Python, cut off":        {traceback, "Traceback (most recent call last):"},
 		"Python, a second time":  {traceback + "KeyError: 1\n" + traceback + "KeyError: 2\n", "KeyError: 1"},
-		"Java":                   {java + "\n\tat Node.main(Node.java:9)\n", java},
+		"Java":                   {java + "\n\tat Node.main(Node.java:9)\nReceived: 7\n", java},
 		"Rust":                   {rust + "\nindex out of bounds\n", rust},
 	} {
 		for _, batchBytes := range []int{7, 1000, logBatchBytes} {
