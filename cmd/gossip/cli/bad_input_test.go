@@ -112,6 +112,7 @@ func ofNearMisses() []badLine {
 		{"node after start", words("start node 2"), `no topology "node"`, "gossip restart-node 2\n"},
 		{"node after add", words("add node"), "add needs an amount", "gossip add-node\n"},
 		{"--size as -n", words("start-network --size 8"), "does not support --size", "start-network -n 8\n"},
+		{"delay with a number", words("fault delay 2"), `no fault "delay"`, "--latency delays all packets"},
 		{"latency too long", words("start-network --latency 2h"), "from 0 to 1h, such as", ""},
 	}
 }

@@ -90,7 +90,7 @@ func explainResultFile(r refusal) string {
 		isGuessed := item.IsUnknown && item.HasValue && slices.Contains(guessedFlags, item.Name)
 		isFileAsFormat := item.Name == "output" && fileName().MatchString(item.Value)
 		if (isGuessed || isFileAsFormat) && !imageName().MatchString(item.Value) {
-			return "-o chooses the format, and the shell writes the file: redirect the output of -o csv or -o json"
+			return "-o chooses the format, and the shell writes the file: redirect the output, for example of -o csv"
 		}
 	}
 	return ""

@@ -28,7 +28,10 @@ func table() []row {
 
 // commandRows are about commands that have another name.
 func commandRows() []row {
-	const crashOrRemove = "a crashed node can be restarted, but a removed node is gone"
+	const (
+		crashOrRemove = "a crashed node can be restarted, but a removed node is gone"
+		allOrSome     = "--latency delays all packets, and the faults lag and slow only those of some nodes"
+	)
 	return []row{
 		{typed: "up|create|init|launch|spawn|new-network", meant: "start-network"},
 		{typed: "down|shutdown|destroy|teardown|kill-network|delete-network|remove-network .", meant: "stop-network"},
@@ -63,7 +66,7 @@ func commandRows() []row {
 		{typed: "inject|inject-fault|chaos", meant: "fault"},
 		{typed: "latency|delay $A", meant: "fault --latency $A"},
 		{typed: "loss $A", meant: "fault --loss $A"},
-		{typed: "fault latency|delay $A .", meant: "* --latency $A"},
+		{typed: "fault latency|delay $A .", meant: "* --latency $A", reason: allOrSome},
 		{typed: "fault lag|slow $TIME .", meant: "* --latency $TIME"},
 		{typed: "fault loss|lose|lossy|packet-loss|packetloss $A .", meant: "* --loss $A"},
 		{typed: "fault slow down", meant: "* slow"},
