@@ -92,8 +92,8 @@ func (h *host) warnOfLateFaults(r *Result) map[int]bool {
 	return hasWarning
 }
 
-// warnOfStackTrace warns of the nodes that have logged a stack trace. Such an error is easy to miss: if it ends only one
-// thread, the node goes on running.
+// warnOfStackTrace warns of the nodes that have logged a stack trace. Such an error is easy to miss: if it ends only
+// one thread, the node goes on running.
 func (h *host) warnOfStackTrace(r *Result) {
 	var ids []int
 	var first string // the description for the first of these nodes

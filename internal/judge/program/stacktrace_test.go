@@ -21,7 +21,7 @@ func TestTheFirstStackTraceIsDescribedWhateverFollowsIt(t *testing.T) {
 		"Python":                 {traceback + "KeyError: 'sum'\n", "KeyError: 'sum'"},
 		"Python, the base class": {traceback + "Exception: unknown type\n", "Exception: unknown type"},
 		"Python, with CRLF":      {traceback + "AssertionError\r\n", "AssertionError"},
-		"Python, in a thread":    {"Exception in thread Thread-1:\n" + traceback + "a.b.JSONError: x\n", "a.b.JSONError: x"},
+		"Python, in a thread":    {"Exception in thread T:\n" + traceback + "a.JSONError: x\n", "a.JSONError: x"},
 		"Python, interleaved":    {"tick" + traceback + "tick\nINFO: sent\nKeyError: 'sum'\n", "KeyError: 'sum'"},
 		"Python, another name":   {traceback + "queue.Empty\n", "queue.Empty"},
 		"Python, cut off":        {traceback, "Traceback (most recent call last):"},
