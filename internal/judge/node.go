@@ -23,7 +23,7 @@ type node struct {
 	watchedRead *history.Operation // the workload read that notePull watches; nil if there is none
 	downBy      string             // the text of the fault that last crashed the node
 	pausedBy    []int              // the numbers of the faults that currently pause the node
-	stackTrace  string             // the description of the first stack trace of a process that was taken down
+	stackTrace  string             // the result of firstStackTrace at the node's latest crash
 	links
 }
 

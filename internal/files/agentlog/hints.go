@@ -192,7 +192,7 @@ var (
 		},
 	}
 
-	// JoinSucceeded ends the hints of the class OfStart.
+	// JoinSucceeded ends the complaints that have IsOfStart.
 	JoinSucceeded = &Hint{
 		Class: Normal,
 		phrases: []string{

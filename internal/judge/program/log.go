@@ -51,7 +51,10 @@ type log struct {
 	end []byte
 
 	unechoed []byte // the beginning of a line that has not been passed to echo yet
-	trace    []byte // at most stackTraceBytes from the beginning of the first stack trace; empty if there was none
+
+	// trace holds the part of the log that begins with the first stack trace, and has at most stackTraceBytes. It is
+	// empty until the program writes a stack trace.
+	trace []byte
 }
 
 // collect reads from the pipe once, and returns the number of bytes.

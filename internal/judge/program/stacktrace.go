@@ -19,7 +19,7 @@ var stackTraceSigns = []string{pythonSign, "Exception in thread", " panicked at 
 
 // pythonException matches the line that ends a stack trace of Python, such as "KeyError: 'sum'" or "queue.Empty". Other
 // threads may log between the lines of the trace, so its position alone does not identify it.
-var pythonException = lazyre.New(`(?m)^(\w+\.)*[A-Z]+[a-z]\w*(: .*|\r?$)`)
+var pythonException = lazyre.New(`(?m)^(\w+\.)*[A-Z]\w*[a-z]\w*(: .*|\r?$)`)
 
 // DescribeStackTrace returns the line that names the error of the first stack trace in a log, or "" if there is no
 // trace. That is the first line of the trace, except for Python.

@@ -20,6 +20,7 @@ func TestTheFirstStackTraceIsDescribedWhateverFollowsIt(t *testing.T) {
 		"no trace":               {"KeyError: 'sum'\n", ""},
 		"Python":                 {traceback + "KeyError: 'sum'\n", "KeyError: 'sum'"},
 		"Python, the base class": {traceback + "Exception: unknown type\n", "Exception: unknown type"},
+		"Python, with a digit":   {traceback + "S3Error: denied\n", "S3Error: denied"},
 		"Python, with CRLF":      {traceback + "AssertionError\r\n", "AssertionError"},
 		"Python, in a thread":    {"Exception in thread T:\n" + traceback + "a.JSONError: x\n", "a.JSONError: x"},
 		"Python, interleaved":    {"tick" + traceback + "tick\nINFO: sent\nKeyError: 'sum'\n", "KeyError: 'sum'"},

@@ -11,7 +11,7 @@ import "slices"
 type row struct {
 	typed  string
 	meant  string
-	reason string // replaces the hint of the error; may be empty
+	reason string // the explanation that is printed before the corrected line; may be empty
 }
 
 // topologyCommands stands for the commands that describe a network, where * would be too general.
