@@ -35,6 +35,11 @@ func Warningf(format string, args ...any) Note {
 	return Note{Text: fmt.Sprintf(format, args...), Importance: Warning}
 }
 
+// Unusedf returns a note that something that the user has given has no effect.
+func Unusedf(format string, args ...any) Note {
+	return Note{Text: fmt.Sprintf(format, args...), Kind: Unused}
+}
+
 // Offer returns the note with a command; see problem.NewCommand.
 func (n Note) Offer(purpose string, words ...any) Note {
 	n.Command = new(problem.NewCommand(purpose, words...))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/model/fault"
@@ -22,17 +23,17 @@ func NoteLoss(c *running.Command, rec record.Network) {
 // NoteHubs adds a note if the hubs of a running network may not be what the user expects.
 func NoteHubs(c *running.Command, rec record.Network) {
 	if rec.HasMembership() {
-		c.NoteEach(fault.ContactsNote)
+		c.Note("%s", fault.ContactsNote)
 	}
 	if fault.Degrees(rec.Degree).LacksHubs(rec.IDs()) {
-		c.NoteEach(fault.NoHubsNote)
+		c.Note("%s", fault.NoHubsNote)
 	}
 }
 
 // NoteDead says that dead nodes get a change later.
 func NoteDead(c *running.Command, dead []int) {
 	if len(dead) > 0 && !c.WantsJSON() {
-		c.NoteUnused("%s dead; the change applies after a restart", text.NodesAre(dead))
+		c.PrintNotes(note.Unusedf("%s dead; the change applies after a restart", text.NodesAre(dead)))
 	}
 }
 
@@ -93,4 +94,9 @@ func NoteIncomplete(c *running.Command, node int, incomplete bool) {
 		c.Warn("the shared state of %s%d may be incomplete: it has reached no peer that has the "+
 			"state since its start, or has no room for that state", text.NodePrefix, node)
 	}
+}
+
+// NoteRandomSeed prints a seed that was chosen at random, so that the user can repeat the command.
+func NoteRandomSeed(c *running.Command, seed uint64) {
+	c.UnlessJSON().Inform("seed: %d (repeat with --seed %d)", seed, seed)
 }

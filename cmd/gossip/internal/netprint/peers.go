@@ -97,7 +97,7 @@ func Nodes(c *running.Command, result any, rec record.Network, verb, introFormat
 	}
 
 	const manyNodes = 50
-	p := c.Page(rec)
+	p := c.PageFor(rec)
 	if len(nodes) >= manyNodes && !c.Verbose {
 		p.Printf("%s %d nodes: %s\n", verb, len(nodes), TopologyText(rec.Topology))
 		return nil

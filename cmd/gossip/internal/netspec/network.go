@@ -71,7 +71,7 @@ func (a *NetworkArgs) CheckOverwrite(flag, output string, otherInputs ...string)
 
 // PrintNotes says how the settings were understood.
 func (a *NetworkArgs) PrintNotes(c *running.Command) {
-	c.PrintNotes(a.Notes())
+	c.PrintNotes(a.Notes()...)
 	if !c.Quiet {
 		notePresetSettings(c, &a.Preset, a.Topology)
 		a.NoteSeed(c)
@@ -91,7 +91,7 @@ func (a *NetworkArgs) Notes() note.List { return a.sweep.Notes }
 
 // NotePreset prints how a preset was adapted, and the settings that it has chosen.
 func NotePreset(c *running.Command, preset *scenario.PresetUse, args []string) {
-	c.NoteEach(preset.Notes...)
+	c.PrintNotes(note.Of(note.General, preset.Notes...)...)
 	notePresetSettings(c, preset, args)
 }
 
@@ -107,5 +107,5 @@ func notePresetSettings(c *running.Command, preset *scenario.PresetUse, args []s
 	wrapped := strings.Join(text.Wrap(line, text.Width), "\n")
 	// preset.Words joins each --param to its value with a no-break space, which keeps the two on one line. Print a
 	// normal space instead, because a shell does not split words at a no-break space.
-	c.InformUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
+	c.UnlessJSON().Inform("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/model/settings"
@@ -55,7 +56,7 @@ func (t *TopologyArgs) HasSeed() bool { return t.Seed.Given || t.seedIsRandom }
 // NoteSeed prints the seed if we chose it.
 func (t *TopologyArgs) NoteSeed(c *running.Command) {
 	if t.seedIsRandom && !c.Quiet {
-		c.NoteRandomSeed(t.Seed.Value)
+		netprint.NoteRandomSeed(c, t.Seed.Value)
 	}
 }
 

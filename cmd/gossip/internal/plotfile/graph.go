@@ -102,7 +102,7 @@ func exportOptions(rec record.Network) topology.WriteOptions {
 	describeNode := func(id int) topology.NodeInfo {
 		info := topology.NodeInfo{
 			Label: cmp.Or(rec.File.Name(id), fmt.Sprint(text.NodePrefix, id)),
-			Color: render.Color(running.ColorGroup(id, rec)).String(),
+			Color: render.Color(running.ColorGroup(rec, id)).String(),
 		}
 		if grouped {
 			info.Group = rec.Group(id)

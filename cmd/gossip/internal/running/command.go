@@ -55,7 +55,7 @@ type Command struct {
 	Parsed bool           // the command line is valid, and the command has begun
 
 	HasOpened atomic.Bool // the command has opened the network
-	warnings  sync.Map    // the set of warnings that NoteOnce has printed
+	warnings  sync.Map    // the set of warnings that printOnce has printed
 	SlicePool *slice.Pool // the connections to other hosts; whoever sets it closes it
 }
 

@@ -2,5 +2,5 @@
 // they name. A [Command] prints results on stdout, as text or JSON, and notes and progress on stderr.
 //
 //	network, err := c.Open(node)
-//	err = c.Print(result, network.Record())
+//	err = c.PrintFor(network.Record(), result)
 package running

@@ -9,7 +9,7 @@ import (
 
 // FindStateDir returns the directory with the state of all networks.
 func (c *Command) FindStateDir() (dir cluster.StateDir, err error) {
-	dir.Warn = c.NoteOnce
+	dir.Warn = c.printOnce
 	dir.Slices = c.SlicePool
 	if !c.WantsJSON() && !c.Quiet {
 		dir.Progress = c.transferProgress()

@@ -7,6 +7,7 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 )
 
 func TestQuietKeepsWarningsAndIgnoredSettings(t *testing.T) {
@@ -15,7 +16,23 @@ func TestQuietKeepsWarningsAndIgnoredSettings(t *testing.T) {
 		c.Quiet = true
 		c.Note("a")
 		c.Warn("b")
-		c.NoteUnused("c")
+		c.PrintNotes(note.Unusedf("c"))
 	})
 	assert.Equal(t, "warning: b\nnote: c\n", stderr)
+}
+
+func TestUnlessJSONPrintsRemarksOnlyBesideText(t *testing.T) {
+	t.Parallel()
+	printRemarks := func(c *running.Command) {
+		c.UnlessJSON().Inform("a")
+		c.UnlessJSON().Note("b")
+		c.UnlessJSON().Warn("c")
+		c.UnlessJSON().PrintNotes(note.Newf("d"), note.Warningf("e"))
+	}
+
+	_, stderr := clitest.PrintedBy(t, running.OutputText, printRemarks)
+	assert.Equal(t, "a\nnote: b\nwarning: c\nnote: d\nwarning: e\n", stderr)
+
+	_, stderr = clitest.PrintedBy(t, running.OutputJSON, printRemarks)
+	assert.Empty(t, stderr)
 }

@@ -33,31 +33,32 @@ func (s *Streams) PrintJSON(v any) error {
 // A Result is what a command prints. Its fields are its JSON.
 type Result interface{ WriteText(text.Page) error }
 
-// Print prints a result as JSON or text. For a result about a network, pass the network's record as the optional
-// argument; see Page.
-func (c *Command) Print(r Result, optionalRecord ...record.Network) error {
+// Print prints a result as JSON or text. If the text names the nodes of a network, use PrintFor.
+func (c *Command) Print(r Result) error { return c.PrintFor(record.Network{}, r) }
+
+// PrintFor prints a result about a network, as JSON or text; see PageFor.
+func (c *Command) PrintFor(rec record.Network, r Result) error {
 	if c.WantsJSON() {
 		return c.PrintJSON(r)
 	}
-	return r.WriteText(c.Page(optionalRecord...))
+	return r.WriteText(c.PageFor(rec))
 }
 
-// Page returns the writer for a result as text. It uses colors if the terminal shows them. With the optional record of
-// a network, nodes have the names from its graph file, and the same colors as in its drawings.
-func (c *Command) Page(optionalRecord ...record.Network) text.Page {
-	p := text.Page{Writer: c.Out}
+// Page returns the writer for a result as text. If the text names the nodes of a network, use PageFor.
+func (c *Command) Page() text.Page { return c.PageFor(record.Network{}) }
+
+// PageFor returns the writer for a text about a network. Nodes have the names from its graph file. If the terminal
+// shows colors, they also have the same colors as in its drawings.
+func (c *Command) PageFor(rec record.Network) text.Page {
+	p := text.Page{Writer: c.Out, Label: rec.File.Label}
 	if c.Flags != nil {
 		p.Typed = settings.TypedValues(c.Flags)
-	}
-	if len(optionalRecord) > 0 {
-		rec := optionalRecord[0]
-		p.Label = rec.File.Label
 	}
 
 	usesColor := !c.noColor && c.OutTerminal && c.Getenv("NO_COLOR") == "" && c.Getenv("TERM") != "dumb"
 	if usesColor {
 		p.Painter = func(node int, label string) string {
-			return render.ANSI(ColorGroup(node, optionalRecord...), label)
+			return render.ANSI(ColorGroup(rec, node), label)
 		}
 	}
 	return p
@@ -65,10 +66,4 @@ func (c *Command) Page(optionalRecord ...record.Network) text.Page {
 
 // ColorGroup returns the group whose color a node has, in drawings and on the terminal. That is the node's partition if
 // the record of its network has one, and otherwise a group that depends on the ID.
-func ColorGroup(id int, optionalRecord ...record.Network) int {
-	partition := record.NoGroup
-	if len(optionalRecord) > 0 {
-		partition = optionalRecord[0].Group(id)
-	}
-	return render.NodeGroup(id, partition)
-}
+func ColorGroup(rec record.Network, id int) int { return render.NodeGroup(id, rec.Group(id)) }

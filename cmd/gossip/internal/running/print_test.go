@@ -15,7 +15,7 @@ import (
 	"gossip/internal/study/render"
 )
 
-func TestWhenToPaint(t *testing.T) {
+func TestNodesAreColoredOnlyOnATerminalThatAllowsColors(t *testing.T) {
 	t.Parallel()
 	tests := []struct {
 		name     string
@@ -46,13 +46,12 @@ func TestWhenToPaint(t *testing.T) {
 	}
 }
 
-// TestColorsOfThePictures checks that the terminal has the colors of the drawings: by partition if there are
-// any, otherwise by id.
-func TestColorsOfThePictures(t *testing.T) {
+// As in the drawings, the color depends on the partition if there is one, and otherwise on the ID.
+func TestTheTerminalHasTheColorsOfTheDrawings(t *testing.T) {
 	t.Parallel()
 	c := running.New(clitest.NewStreams(nil).Streams)
 	c.OutTerminal = true
-	p := c.Page(record.Network{Nodes: []record.Node{{ID: 3, Group: record.NoGroup}, {ID: 4, Group: 1}}})
+	p := c.PageFor(record.Network{Nodes: []record.Node{{ID: 3, Group: record.NoGroup}, {ID: 4, Group: 1}}})
 	assert.Equal(t, render.ANSI(render.NodeGroup(3), "3"), p.Number(3))
 	assert.Equal(t, render.ANSI(1, "4"), p.Number(4))
 	assert.Equal(t, render.ANSI(2, "3"), c.Page().Number(3))

@@ -42,6 +42,6 @@ func (c *Command) SaveTrace(path string, write func(io.Writer) error) error {
 // NoteWritten names a file that the command has written beside its result.
 func (c *Command) NoteWritten(what, path string) {
 	if !c.Quiet {
-		c.InformUnlessJSON("Wrote %s to %s", what, text.Printable(path))
+		c.UnlessJSON().Inform("Wrote %s to %s", what, text.Printable(path))
 	}
 }

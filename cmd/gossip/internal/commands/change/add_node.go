@@ -106,23 +106,23 @@ func runAddNode(ctx context.Context, c *running.Command, opts *addNodeOptions) e
 	}
 
 	if seedIsRandom {
-		c.NoteRandomSeed(opts.Seed)
+		netprint.NoteRandomSeed(c, opts.Seed)
 	}
 	rec := network.Record()
 	noteMissingData(c, rec, report.Node.ID)
-	return c.Print(netprint.NewStartedNode(&rec, report.Node, report.Peers), rec)
+	return c.PrintFor(rec, netprint.NewStartedNode(&rec, report.Node, report.Peers))
 }
 
 // noteMissingData says what a new node gets in place of the data that files gave to the other nodes.
 func noteMissingData(c *running.Command, rec record.Network, id int) {
 	if links := rec.Links(); links.Table != nil && !links.Table.Covers(id-1) {
 		latency := cmp.Or(links.Between, links.Latency).TextOrEmpty()
-		c.NoteUnlessJSON("the latency table has no times for the new node, so its links have the latency %s",
+		c.UnlessJSON().Note("the latency table has no times for the new node, so its links have the latency %s",
 			cmp.Or(latency, "0s"))
 	}
 
 	if !rec.HasInput(id) && slices.ContainsFunc(rec.IDs(), rec.HasInput) {
-		c.PrintNote(note.Newf("the input of the new node is its ID").
+		c.PrintNotes(note.Newf("the input of the new node is its ID").
 			Offer("to change it", "set-input", "NUMBER", "--node", id))
 	}
 }

@@ -91,7 +91,7 @@ func runEdgeChange(ctx context.Context, c *running.Command, connect bool, a, b i
 	if c.WantsJSON() {
 		return c.PrintJSON(report)
 	}
-	p := c.Page(network.Record())
+	p := c.PageFor(network.Record())
 	p.Printf("%s and %s are %s\n", p.FullName(a), p.FullName(b), edgeOutcome(connect, report.Changed))
 	return nil
 }

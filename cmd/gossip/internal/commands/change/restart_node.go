@@ -93,17 +93,17 @@ func runRestartNode(ctx context.Context, c *running.Command, ids []int) error {
 // announceRestart prints the line and the notes of one restart.
 func announceRestart(c *running.Command, r cluster.RestartReport, rec record.Network) {
 	if !c.WantsJSON() {
-		p := c.Page(rec)
+		p := c.PageFor(rec)
 		netprint.WritePeers(p, p.FullName(r.Node)+" restarted with", r.Peers)
 		_ = c.Out.Flush() // the flush at the end of the command reports an error
 	}
 
 	switch {
 	case len(r.Unreachable) > 0:
-		c.NoteUnlessJSON("%s dead or not responding; a link comes up when its peer is back",
+		c.UnlessJSON().Note("%s dead or not responding; a link comes up when its peer is back",
 			text.NodesAre(r.Unreachable))
 	case len(r.Peers) == 0 && len(rec.Nodes) > 1:
-		c.PrintNoteUnlessJSON(note.Newf("no responding node has %s%d as a peer", text.NodePrefix, r.Node).
+		c.UnlessJSON().PrintNotes(note.Newf("no responding node has %s%d as a peer", text.NodePrefix, r.Node).
 			Offer("to link it", "connect", r.Node, "NODE"))
 	}
 	netprint.NoteDamage(c, r.Node, r.Damage)

@@ -62,7 +62,7 @@ func runRestructure(ctx context.Context, c *running.Command, given *netspec.Topo
 	}
 
 	given.NoteSeed(c)
-	c.PrintNotes(note.Of(note.Graph, network.Record().File.Note))
+	c.PrintNotes(note.Of(note.Graph, network.Record().File.Note)...)
 	if report.AreDeadLeftOut {
 		c.Warn("%s dead and left without peers, because this topology fits only the live nodes; "+
 			"the command connect adds a link", text.NodesAre(report.Dead))

@@ -11,6 +11,7 @@ import (
 
 	"gossip/cmd/gossip/internal/complete"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/netspec"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
@@ -131,10 +132,10 @@ func runTagChange(ctx context.Context, c *running.Command, nodes string, change 
 	}
 
 	if isDrawn && !seed.Given {
-		c.NoteRandomSeed(seed.Value)
+		netprint.NoteRandomSeed(c, seed.Value)
 	}
 	if len(report.Pending) > 0 {
-		c.NoteUnlessJSON("%s dead or paused; the change applies after a restart or heal",
+		c.UnlessJSON().Note("%s dead or paused; the change applies after a restart or heal",
 			text.NodesAre(report.Pending))
 	}
 	if len(report.Unconfirmed) > 0 {
@@ -150,7 +151,7 @@ func runTagChange(ctx context.Context, c *running.Command, nodes string, change 
 		TTLMS:      change.TTL.Milliseconds(),
 		Removed:    change.Remove,
 	}
-	return c.Print(result, rec)
+	return c.PrintFor(rec, result)
 }
 
 // warnOfClockSpread warns if the clocks of the hosts differ by more than a tenth of the TTL, even after allowing for

@@ -103,10 +103,10 @@ func runSubscription(ctx context.Context, c *running.Command, subscribes bool, n
 	}
 
 	if isDrawn && !seed.Given {
-		c.NoteRandomSeed(seed.Value)
+		netprint.NoteRandomSeed(c, seed.Value)
 	}
 	netprint.NoteDead(c, report.Dead)
-	return c.Print(subscriptionResult{report, subscribes}, rec)
+	return c.PrintFor(rec, subscriptionResult{report, subscribes})
 }
 
 type subscriptionResult struct {

@@ -134,7 +134,7 @@ func runGetMessages(ctx context.Context, c *running.Command, opts getMessagesOpt
 		return opts.printJSON(ctx, c, reply)
 	}
 
-	count, err := opts.writeText(ctx, c.Page(network.Record()), reply)
+	count, err := opts.writeText(ctx, c.PageFor(network.Record()), reply)
 	if err == nil && count == 0 {
 		c.Inform("(no messages)")
 	}
@@ -147,7 +147,7 @@ func (o getMessagesOptions) printJSON(ctx context.Context, c *running.Command, r
 	out.Open(wire.MessagesReply{Node: o.node, Messages: []wire.StoredMessage{}})
 
 	err := reply.EachMessage(ctx, func(m client.Message) {
-		m.Paths = [][]int{} // out.open needs an empty list; the selected paths follow
+		m.Paths = [][]int{} // out.Open needs an empty list; the selected paths follow
 		out.Open(messageResult{StoredMessage: m.StoredMessage})
 		for path := range m.SelectPaths(o.selection()) {
 			out.Value(path)

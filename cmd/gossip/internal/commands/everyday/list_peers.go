@@ -58,5 +58,5 @@ func runListPeers(ctx context.Context, c *running.Command, node, depth int) erro
 	if err != nil {
 		return err
 	}
-	return c.Print(peers, network.Record())
+	return c.PrintFor(network.Record(), peers)
 }

@@ -110,7 +110,7 @@ func runRemoveNode(ctx context.Context, c *running.Command, ids []int, opts clus
 		return removeErr
 	}
 
-	printErr := c.Print(newRemoveNodeResult(report, opts), before)
+	printErr := c.PrintFor(before, newRemoveNodeResult(report, opts))
 	noteRemovedData(c, report, network, before)
 	noteRemoval(c, report)
 	return cmp.Or(removeErr, printErr)
@@ -159,26 +159,26 @@ func noteRemovedData(c *running.Command, report cluster.Removals, network *clust
 	if report.Kept != 0 {
 		kept := note.Newf("node %d was the last live node, so it stays in the stopped network, with its data",
 			report.Kept)
-		c.PrintNoteUnlessJSON(kept.Offer("to bring it back", "start-network", "--resume"))
+		c.UnlessJSON().PrintNotes(kept.Offer("to bring it back", "start-network", "--resume"))
 	}
 }
 
 // noteRemoval reports the side effects of a removal.
 func noteRemoval(c *running.Command, report cluster.Removals) {
-	if len(report.NotInformed) > 0 && !c.WantsJSON() {
+	if len(report.NotInformed) > 0 {
 		removed := "removed nodes as peers"
 		if len(report.Removed) == 1 {
 			removed = fmt.Sprintf("%s%d as a peer", text.NodePrefix, report.Removed[0])
 		}
-		c.Warn("%s dead or not responding, and may still list %s",
+		c.UnlessJSON().Warn("%s dead or not responding, and may still list %s",
 			text.NodesAre(report.NotInformed), removed)
 	}
 
 	if unrestored := report.Plan.Unrestored; len(unrestored) > 0 {
-		c.NoteUnlessJSON("%s lost a peer that --rewire could not replace", text.Nodes(unrestored))
+		c.UnlessJSON().Note("%s lost a peer that --rewire could not replace", text.Nodes(unrestored))
 	}
 	if raised := report.Plan.Raised; len(raised) > 0 {
-		c.NoteUnlessJSON("%s gained an extra peer to keep the network connected", text.Nodes(raised))
+		c.UnlessJSON().Note("%s gained an extra peer to keep the network connected", text.Nodes(raised))
 	}
 
 	netprint.NoteSplit(c, report.Components, report.Split)

@@ -8,6 +8,7 @@ import (
 
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/live/load"
@@ -31,14 +32,14 @@ func runSendLines(ctx context.Context, c *running.Command, to int, opts observe.
 
 	noteIgnoredRelays(c, network.Record(), opts.Relays)
 
-	l := &sendLines{c: c, name: c.Page(network.Record()).Name(to)}
+	l := &sendLines{c: c, name: c.PageFor(network.Record()).Name(to)}
 	show := c.Progress()
 	sent, streamErr := load.Lines(ctx, c.In, network, to, load.LineOptions{
 		Relays:   opts.Relays,
 		Topic:    opts.Topic,
 		IsUrgent: opts.IsUrgent,
 		Wait:     opts.Wait,
-		Note:     c.PrintNote,
+		Note:     func(n note.Note) { c.PrintNotes(n) },
 		Refused:  l.reportRefusal,
 		Sent:     l.printSummary,
 		Shown: func(accepted, perSecond int) {
@@ -51,7 +52,7 @@ func runSendLines(ctx context.Context, c *running.Command, to int, opts observe.
 	}
 
 	netprint.NoteHolders(c, network.Record(), to, sent.Holders, "some of the messages")
-	if err := c.Print(sent, network.Record()); err != nil {
+	if err := c.PrintFor(network.Record(), sent); err != nil {
 		return err
 	}
 	return l.finalError(sent.Refused, streamErr)

@@ -13,6 +13,7 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/cluster"
 	"gossip/internal/live/load"
@@ -108,7 +109,7 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	wait := func(goal flags.Fraction, timeout time.Duration) (*observe.Spread, error) {
 		origin, v, err := observe.OpenOrigin(testenv.Patience(t), network, 1, observe.OriginOptions{
 			Wait: &observe.WaitOptions{Coverage: goal, Timeout: timeout, Progress: func(int, int) {}},
-			Note: c.PrintNote})
+			Note: func(n note.Note) { c.PrintNotes(n) }})
 		require.NoError(t, err)
 		defer origin.Close()
 		defer v.Close()

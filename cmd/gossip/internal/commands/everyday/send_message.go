@@ -14,6 +14,7 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
@@ -141,12 +142,12 @@ func runSendMessage(ctx context.Context, c *running.Command, node int, text stri
 
 	noteIgnoredRelays(c, network.Record(), opts.Relays)
 
-	opts.Note = c.PrintNote
+	opts.Note = func(n note.Note) { c.PrintNotes(n) }
 	// The acceptance is printed at once, because the wait that follows may be long.
 	opts.Accepted = func(holders int) error {
 		defer netprint.NoteHolders(c, network.Record(), node, holders, "the message") // the warning follows the result
 		if !c.WantsJSON() {
-			c.Printf("Message sent to %s\n", c.Page(network.Record()).Name(node))
+			c.Printf("Message sent to %s\n", c.PageFor(network.Record()).Name(node))
 		}
 		return c.Flush()
 	}
@@ -158,7 +159,7 @@ func runSendMessage(ctx context.Context, c *running.Command, node int, text stri
 	}
 
 	// The result is also printed if the wait has failed.
-	if err := c.Print(published, network.Record()); err != nil {
+	if err := c.PrintFor(network.Record(), published); err != nil {
 		return err
 	}
 	return publishErr

@@ -12,6 +12,7 @@ import (
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
@@ -126,7 +127,7 @@ func runStartNetwork(ctx context.Context, c *running.Command, opts *startNetwork
 	}
 
 	if opts.resume {
-		c.NoteUnlessJSON("there was no network %q to resume, so this is a new one", c.Network)
+		c.UnlessJSON().Note("there was no network %q to resume, so this is a new one", c.Network)
 	}
 	opts.network.PrintNotes(c)
 	result := startNetworkResult{
@@ -155,8 +156,9 @@ func runResume(ctx context.Context, c *running.Command, opts *startNetworkOption
 		Adjust: func(saved *record.Network) error {
 			before = saved.Clone()
 			for _, name := range stateDir.SetAsideFrom(c.Network) {
-				c.NoteUnused("an earlier network %q was set aside with its data; to resume that one, use -N %s",
-					c.Network, name)
+				c.PrintNotes(note.Unusedf(
+					"an earlier network %q was set aside with its data; to resume that one, use -N %s",
+					c.Network, name))
 			}
 			if err := opts.checkUnchanged(c, *saved); err != nil {
 				return err
@@ -170,11 +172,11 @@ func runResume(ctx context.Context, c *running.Command, opts *startNetworkOption
 	}
 
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
-		c.NoteUnused("--open is ignored: the network uses TLS, and serves callers that have its key")
+		c.PrintNotes(note.Unusedf("--open is ignored: the network uses TLS, and serves callers that have its key"))
 	}
 	hasSameAddr := func(a, b record.Node) bool { return a.Addr == b.Addr }
 	if opts.PortsOrigin == 0 && !slices.EqualFunc(before.Nodes, network.Record().Nodes, hasSameAddr) {
-		c.NoteUnused("the saved ports are not all free, so the nodes have new ones; list-nodes shows them")
+		c.PrintNotes(note.Unusedf("the saved ports are not all free, so the nodes have new ones; list-nodes shows them"))
 	}
 	noteResumedFaults(c, before.Faults)
 	for _, d := range damaged {

@@ -67,7 +67,7 @@ func printStarted(c *running.Command, rec record.Network, r startNetworkResult) 
 		nodecmd.WarnIfOpenBeyondLoopback(c.Err, rec.Host)
 	}
 	if rec.HasMembership() && !c.Quiet {
-		c.InformUnlessJSON("membership %s chooses the peers; list-nodes shows the current ones", rec.Membership)
+		c.UnlessJSON().Inform("membership %s chooses the peers; list-nodes shows the current ones", rec.Membership)
 	}
 
 	r.Network = rec.Network

@@ -100,7 +100,7 @@ func noteIfHealed(c *running.Command, given settingTexts, name string, saved rec
 	links := settings.ParseLinks(param.Setting{Name: name, Value: given[name]})
 	hasEffect := len(record.LinkFaults(links)) > 0
 	if hasEffect && len(saved.SettingsOf(name)) == 0 {
-		c.NoteUnused("%s does not apply, because heal has cleared it", given.describe(name))
+		c.PrintNotes(note.Unusedf("%s does not apply, because heal has cleared it", given.describe(name)))
 	}
 }
 
@@ -155,7 +155,7 @@ func (o *startNetworkOptions) adjustStorage(c *running.Command, saved *record.Ne
 				"its data might not fit into %s", saved.Network, limit, o.given[limitFlag]).
 				WithHint("omit --store-limit, or give at least " + limit)
 		}
-		c.NoteUnused("--store-limit stays at %s, to which an earlier --resume has raised it", limit)
+		c.PrintNotes(note.Unusedf("--store-limit stays at %s, to which an earlier --resume has raised it", limit))
 		wanted.Node.StoreLimit = savedLimit
 	}
 
@@ -168,10 +168,10 @@ func noteResumedFaults(c *running.Command, saved []record.Fault) {
 	for _, f := range saved {
 		switch {
 		case !f.OutlastsStop():
-			c.NoteUnlessJSON("the fault %s has ended with the stop of the network", f.Quoted())
+			c.UnlessJSON().Note("the fault %s has ended with the stop of the network", f.Quoted())
 		case f.IsInjected():
 			active := note.Newf("the injected %s is still active", f.Quoted())
-			c.PrintNoteUnlessJSON(active.Offer("to clear it", "heal", f.Name))
+			c.UnlessJSON().PrintNotes(active.Offer("to clear it", "heal", f.Name))
 		}
 	}
 }

@@ -91,7 +91,7 @@ func stopOne(ctx context.Context, c *running.Command, forget bool) error {
 		return err
 	}
 	if machine != "" { // Forget really stops a network of this machine, and then returns no name
-		c.NoteUnlessJSON("the network is only recorded as stopped; no process on %s was ended",
+		c.UnlessJSON().Note("the network is only recorded as stopped; no process on %s was ended",
 			text.Printable(machine))
 	}
 	return nil
@@ -109,7 +109,7 @@ func stopAll(ctx context.Context, c *running.Command) error {
 	}
 
 	if len(stopped) == 0 && err == nil {
-		c.InformUnlessJSON("no network is running")
+		c.UnlessJSON().Inform("no network is running")
 	}
 	printErr := c.Print(stopNetworkResult{Stopped: stopped, all: true})
 	return errors.Join(err, printErr)

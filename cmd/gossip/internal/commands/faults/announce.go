@@ -21,7 +21,7 @@ func noteUncovered(c *running.Command, rec record.Network, changed []record.Faul
 			continue
 		}
 		for _, f := range rec.SettingsOf(ended.Name) {
-			c.NoteUnlessJSON("%s applies again", f.Quoted())
+			c.UnlessJSON().Note("%s applies again", f.Quoted())
 		}
 	}
 }

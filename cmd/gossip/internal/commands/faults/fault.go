@@ -104,7 +104,7 @@ func runFault(ctx context.Context, c *running.Command, opts faultOptions, plan f
 		}
 		if opts.length != 0 {
 			warning := note.Warningf("--for clears only the fault, and the link settings stay")
-			c.PrintNote(warning.Offer("to clear them", "heal", names))
+			c.PrintNotes(warning.Offer("to clear them", "heal", names))
 		}
 	}
 	return injectPlan(ctx, c, network, plan, seed)
@@ -118,10 +118,10 @@ func injectPlan(ctx context.Context, c *running.Command, network *cluster.Networ
 	}
 	for _, f := range plan { // the plan has at most one fault, so the whole timeline belongs to it
 		if reason := network.WhyIdle(f, timeline); reason != "" {
-			c.NoteEach(reason.Note(f.Typed()))
+			c.Note("%s", reason.Note(f.Typed()))
 		}
 		if nodes := f.Targets()[0]; f.Kind == fault.Drop.Fault() && nodes.Which == fault.Percentage {
-			c.NoteUnlessJSON("drop makes %g%% of the nodes withhold messages; packet loss is --loss", nodes.Percent)
+			c.UnlessJSON().Note("drop makes %g%% of the nodes withhold messages; packet loss is --loss", nodes.Percent)
 		}
 	}
 	if plan.HasHubs() {
@@ -160,7 +160,7 @@ func setLinks(ctx context.Context, c *running.Command, network *cluster.Network,
 		return err
 	}
 
-	c.NoteEach(notes...)
+	c.PrintNotes(note.Of(note.General, notes...)...)
 	if length != 0 {
 		return network.SetLinksFor(ctx, length, n.Links, given.Names(), func(changed []record.Fault) {
 			announceFaults(c, network.Record(), changed...)

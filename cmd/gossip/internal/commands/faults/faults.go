@@ -32,7 +32,7 @@ func NewFaults(c *running.Command) *cobra.Command {
 			rec := network.Record()
 			result := netprint.ActiveFaults(netprint.NewFaultList(rec, rec.Faults...))
 			if len(result.Injected()) == 0 {
-				c.InformUnlessJSON("no active faults")
+				c.UnlessJSON().Inform("no active faults")
 			}
 			return c.Print(result)
 		},

@@ -75,7 +75,7 @@ func noteDeadWithoutFault(c *running.Command, network *cluster.Network) {
 	}
 
 	if len(dead) > 0 {
-		c.PrintNote(note.Newf("%s dead, but not because of a fault", text.NodesAre(dead)).
+		c.PrintNotes(note.Newf("%s dead, but not because of a fault", text.NodesAre(dead)).
 			Offer("", "restart-node", args))
 	}
 }
@@ -85,12 +85,12 @@ func reportRemaining(c *running.Command, active, healed []record.Fault) {
 	injected := slices.DeleteFunc(slices.Clone(active), func(f record.Fault) bool { return !f.IsInjected() })
 	switch {
 	case len(injected) > 0:
-		c.PrintNoteUnlessJSON(note.Newf("still active: %s", quotedFaults(injected)).
+		c.UnlessJSON().PrintNotes(note.Newf("still active: %s", quotedFaults(injected)).
 			Offer("to clear link settings too", "heal", cluster.AllFaults))
 	case healed == nil && len(active) > 0:
-		c.InformUnlessJSON("nothing to heal: the network was started with %s", quotedFaults(active))
+		c.UnlessJSON().Inform("nothing to heal: the network was started with %s", quotedFaults(active))
 	case healed == nil:
-		c.InformUnlessJSON("nothing to heal: no faults are active")
+		c.UnlessJSON().Inform("nothing to heal: no faults are active")
 	}
 }
 

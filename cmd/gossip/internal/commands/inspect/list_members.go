@@ -89,7 +89,7 @@ func runListMembers(ctx context.Context, c *running.Command, node int) error {
 	for _, id := range ids {
 		members, err := observe.Ask(ctx, network, id, (*client.Client).Members)
 		if err == nil {
-			return c.Print(listMembersResult{MembersReply: members}, network.Record())
+			return c.PrintFor(network.Record(), listMembersResult{MembersReply: members})
 		}
 		lastErr = err
 	}
@@ -119,7 +119,7 @@ func runListTagged(ctx context.Context, c *running.Command, node int, tags tag.F
 	result.Members = slices.DeleteFunc(result.Members, func(m wire.Member) bool { return !tags.Matches(m.Tags) })
 	result.filter = tags
 	defer netprint.NoteIncomplete(c, id, result.Incomplete) // the warning follows the result
-	return c.Print(result, network.Record())
+	return c.PrintFor(network.Record(), result)
 }
 
 // openNodeOrAll opens the network, and returns the given node, or all nodes if that is 0.

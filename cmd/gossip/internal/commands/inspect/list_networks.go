@@ -60,17 +60,17 @@ them.
 
 			for _, n := range networks {
 				if n.Problem != "" {
-					c.InformUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
+					c.UnlessJSON().Inform("network %q: %s", n.Network, text.Printable(n.Problem))
 				}
 				if n.HoldsHosts {
 					held := note.Newf("network %q may still have a Nomad job, a key or processes on other hosts",
 						n.Network)
 					held.Command = new(cluster.StopCommand("to release them", n.Network))
-					c.PrintNoteUnlessJSON(held)
+					c.UnlessJSON().PrintNotes(held)
 				}
 			}
 			if len(networks) == 0 {
-				c.PrintNoteUnlessJSON(note.Newf("there are no networks").Offer("to start one", "start-network"))
+				c.UnlessJSON().PrintNotes(note.Newf("there are no networks").Offer("to start one", "start-network"))
 			}
 			return c.Print(listNetworksResult{networks})
 		},

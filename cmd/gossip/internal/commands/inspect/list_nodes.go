@@ -107,7 +107,7 @@ has the values of each node. gossip help simulate-metrics defines them.
 			if withMetrics {
 				r.addMetrics()
 			}
-			if err := c.Print(r, rec); err != nil {
+			if err := c.PrintFor(rec, r); err != nil {
 				return err
 			}
 

@@ -29,9 +29,9 @@ subscribe again when they restart.
 
 			topics := observe.TopicsOf(cmd.Context(), network)
 			if len(topics.Topics) == 0 {
-				c.InformUnlessJSON("(no subscriptions)")
+				c.UnlessJSON().Inform("(no subscriptions)")
 			}
-			return c.Print(topics, network.Record())
+			return c.PrintFor(network.Record(), topics)
 		},
 	}
 }

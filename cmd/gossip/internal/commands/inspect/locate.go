@@ -153,7 +153,7 @@ func runLocate(ctx context.Context, c *running.Command, opts locateOptions) erro
 	if err != nil {
 		return err
 	}
-	return c.Print(answers, network.Record())
+	return c.PrintFor(network.Record(), answers)
 }
 
 // openRing opens the network, which must have the given nodes, and a membership with tokens.
@@ -183,7 +183,7 @@ func findOwnedKey(ctx context.Context, network *cluster.Network, owner int) (str
 // prints their initial answers if these disagree, and then each change as it happens.
 func awaitAgreement(ctx context.Context, c *running.Command, network *cluster.Network, ask observe.Question,
 	timeout time.Duration) error {
-	page := c.Page(network.Record())
+	page := c.PageFor(network.Record())
 	showAtOnce := func(write func(text.Page) error, suffix string) {
 		if !c.WantsJSON() {
 			_ = write(page) // the last flush returns the error again
@@ -214,7 +214,7 @@ func awaitAgreement(ctx context.Context, c *running.Command, network *cluster.Ne
 	if !c.WantsJSON() && hasChanged {
 		c.Printf("\n") // separate the last answers from the list of changes
 	}
-	if err := c.Print(answers, network.Record()); err != nil {
+	if err := c.PrintFor(network.Record(), answers); err != nil {
 		return err
 	}
 	return waitErr

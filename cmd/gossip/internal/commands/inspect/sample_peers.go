@@ -98,7 +98,7 @@ func runSamplePeers(ctx context.Context, c *running.Command, id int, query wire.
 	}
 
 	defer netprint.NoteIncomplete(c, id, reply.Incomplete) // the warning follows the result
-	return c.Print(samplePeersResult(reply), network.Record())
+	return c.PrintFor(network.Record(), samplePeersResult(reply))
 }
 
 func errNoneTagged(reply wire.SampleReply) error {

@@ -109,17 +109,17 @@ func runTrace(ctx context.Context, c *running.Command, message string, duplicate
 		return c.PrintJSON(traced)
 	case running.OutputDOT:
 		rec := network.Record()
-		color := func(node int) string { return render.Color(running.ColorGroup(node, rec)).String() }
+		color := func(node int) string { return render.Color(running.ColorGroup(rec, node)).String() }
 		err = traced.WriteDOT(c.Out, color)
 	default:
-		page := c.Page(network.Record())
+		page := c.PageFor(network.Record())
 		err = traced.WriteText(page)
 		if err == nil && duplicates {
 			err = traced.WriteDuplicates(page)
 		}
 	}
 
-	c.PrintNotes(traced.Notes())
+	c.PrintNotes(traced.Notes()...)
 	return err
 }
 

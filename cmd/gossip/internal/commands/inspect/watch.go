@@ -140,7 +140,7 @@ func (o watchOptions) noteStart(c *running.Command, nodes int, unreachable []int
 }
 
 func printEvents(c *running.Command, rec record.Network, events []observe.Event) (err error) {
-	page := c.Page(rec)
+	page := c.PageFor(rec)
 	for _, event := range events {
 		event.Name = rec.File.Name(event.Node)
 		event.IDInFile = rec.File.IDInFile(event.Node)

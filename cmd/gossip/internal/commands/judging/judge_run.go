@@ -34,7 +34,7 @@ func (o *judgeOptions) judgeUntilFailure(ctx context.Context, c *running.Command
 		if err != nil || !result.IsValid || number == count {
 			return result, err
 		}
-		c.InformUnlessJSON("run %d of %d, with seed %d, is valid", number, count, o.Spec.Seed)
+		c.UnlessJSON().Inform("run %d of %d, with seed %d, is valid", number, count, o.Spec.Seed)
 	}
 }
 

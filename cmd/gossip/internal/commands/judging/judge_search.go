@@ -130,10 +130,10 @@ func (o *judgeOptions) search(ctx context.Context, c *running.Command) error {
 			return
 		}
 		c.EraseProgress()
-		c.InformUnlessJSON("%s", status)
+		c.UnlessJSON().Inform("%s", status)
 	}
 
-	c.InformUnlessJSON("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
+	c.UnlessJSON().Inform("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
 		opts.Parallel())
 	result, err := search.Run(ctx, opts)
 	c.EraseProgress()

@@ -177,7 +177,7 @@ func maelstromGraph(c *running.Command, spec topology.Spec, n int) (*topology.Gr
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
-	c.PrintNotes(note.Of(note.Graph, graph.FileInfo().Note()))
+	c.PrintNotes(note.Of(note.Graph, graph.FileInfo().Note())...)
 	return graph, nil
 }
 
@@ -191,7 +191,7 @@ func (o *maelstromOptions) shapesGraph(name string) bool {
 // real system; noteAdaptations also prints a note for each value that this system would refuse.
 func noteAdaptations(c *running.Command, protocol *gossip.Protocol) {
 	for _, a := range protocol.Adaptations() {
-		c.NoteEach(a.String())
+		c.Note("%s", a.String())
 	}
-	c.NoteEach(protocol.ParamNotes()...)
+	c.PrintNotes(note.Of(note.General, protocol.ParamNotes()...)...)
 }

@@ -85,7 +85,7 @@ func runGet(ctx context.Context, c *running.Command, node int, key string) error
 	case c.WantsJSON():
 		err = printKeysAsJSON(ctx, c, reply)
 	default:
-		err = writeKeys(ctx, c.Page(network.Record()), reply)
+		err = writeKeys(ctx, c.PageFor(network.Record()), reply)
 	}
 
 	// With -o json, an error must be the only output on stderr. The error's field "incomplete" then replaces the

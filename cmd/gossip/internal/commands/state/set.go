@@ -193,7 +193,7 @@ type writeResult struct {
 func printWritten(c *running.Command, network *cluster.Network, result writeResult) error {
 	netprint.NoteIncomplete(c, result.Node, result.Incomplete)
 	netprint.NoteHolders(c, network.Record(), result.Node, result.Holders, "the write")
-	return c.Print(result, network.Record())
+	return c.PrintFor(network.Record(), result)
 }
 
 func (r writeResult) WriteText(p text.Page) error {

@@ -76,7 +76,7 @@ func runSetInput(ctx context.Context, c *running.Command, node int, input float6
 	if err := network.SetInput(ctx, id, input); err != nil {
 		return err
 	}
-	return c.Print(setInputResult{Node: id, Input: input}, network.Record())
+	return c.PrintFor(network.Record(), setInputResult{Node: id, Input: input})
 }
 
 func (r setInputResult) WriteText(p text.Page) error {

@@ -2,7 +2,6 @@ package study
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"gossip/cmd/gossip/internal/netspec"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/host"
@@ -198,7 +198,7 @@ func (o *adviseOptions) parse(cmd *cobra.Command, c *running.Command, args []str
 	}
 
 	if o.theory {
-		c.WarnUnused("seed", "with --theory, which runs no simulations")
+		warnUnused(c, "seed", "with --theory, which runs no simulations")
 	}
 	if isForMembership {
 		return o.membership.parse(cmd.Context(), c, given, o.theory)
@@ -252,7 +252,7 @@ func runAdvise(ctx context.Context, c *running.Command, q advise.Question, o adv
 		return err
 	}
 
-	c.PrintNotes(answer.Notes)
+	c.PrintNotes(answer.Notes...)
 	if err := c.Print(answer); err != nil {
 		return err
 	}
@@ -294,9 +294,9 @@ func (o *adviseOptions) readScenario(cmd *cobra.Command, c *running.Command) (*s
 		simulation.Seed.Value = experiment.DefaultSeed
 	}
 
-	c.NoteEach(simulation.InputNotes...)
+	c.PrintNotes(note.Of(note.General, simulation.InputNotes...)...)
 	if keys := outputKeys(simulation.FlagSet); keys != nil {
-		c.NoteEach(fmt.Sprintf("%s: gossip advise does not use %s", simulation.FilePath, text.And(keys)))
+		c.Note("%s: gossip advise does not use %s", simulation.FilePath, text.And(keys))
 	}
 	return simulation.Scenario, nil
 }

@@ -13,6 +13,7 @@ import (
 	"gossip/cmd/gossip/internal/complete"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/parallel"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -192,7 +193,7 @@ func (m *membershipAdvice) parse(ctx context.Context, c *running.Command, given 
 		return err
 	}
 	q.Goals = m.goals
-	c.NoteEach(notes...)
+	c.PrintNotes(note.Of(note.General, notes...)...)
 
 	hasIncident := len(q.Faults) > 0
 	if hasIncident && theory {
@@ -223,7 +224,7 @@ func (m *membershipAdvice) run(ctx context.Context, c *running.Command, theory b
 		return err
 	}
 
-	c.PrintNotes(advice.Notes)
+	c.PrintNotes(advice.Notes...)
 	if err := c.Print(advice); err != nil {
 		return err
 	}

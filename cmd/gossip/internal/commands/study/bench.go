@@ -14,6 +14,7 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
+	"gossip/internal/base/note"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
@@ -115,11 +116,11 @@ func runBench(ctx context.Context, c *running.Command, plan load.Plan, given *se
 		return err
 	}
 
-	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.PrintNote)
+	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, func(n note.Note) { c.PrintNotes(n) })
 	if err != nil {
 		return err
 	}
-	if err := c.Print(result, network.Record()); err != nil {
+	if err := c.PrintFor(network.Record(), result); err != nil {
 		return err
 	}
 
@@ -133,7 +134,7 @@ func noteRemainingMessages(c *running.Command, size int) {
 	if size < filler.MinMarkedSize {
 		state = "and are too short to be marked as read"
 	}
-	c.NoteUnlessJSON("the messages remain stored, %s", state)
+	c.UnlessJSON().Note("the messages remain stored, %s", state)
 }
 
 // setLoad copies the settings of the load into the plan, and checks them against the running network.
@@ -162,7 +163,7 @@ func setLoad(c *running.Command, plan *load.Plan, given *settings.Given, rec rec
 	}
 
 	notes, err := given.Check(n)
-	c.NoteEach(notes...)
+	c.PrintNotes(note.Of(note.General, notes...)...)
 	return err
 }
 

@@ -118,7 +118,7 @@ func (o *compareOptions) parse(ctx context.Context, c *running.Command, args []s
 
 func runCompare(ctx context.Context, c *running.Command, opts *compareOptions) error {
 	if c.WantsJSON() {
-		c.PrintNotes(opts.network.Notes())
+		c.PrintNotes(opts.network.Notes()...)
 	}
 
 	release := running.HoldSignals() // a second Ctrl-C must not keep Run from stopping the temporary network

@@ -71,7 +71,7 @@ and marked with "about", unless you pass --exact.
 			return err
 		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c.NoteEach(given.InputNotes...)
+			c.PrintNotes(note.Of(note.General, given.InputNotes...)...)
 			given.NoteSeed(c)
 
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
@@ -81,7 +81,7 @@ and marked with "about", unless you pass --exact.
 				return err
 			}
 			if !c.WantsJSON() { // JSON has the field file_note
-				c.PrintNotes(note.Of(note.Graph, r.FileNote))
+				c.PrintNotes(note.Of(note.Graph, r.FileNote)...)
 			}
 			return c.Print(r)
 		},

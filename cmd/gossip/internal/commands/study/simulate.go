@@ -13,6 +13,7 @@ import (
 	"gossip/cmd/gossip/internal/complete"
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/cmd/gossip/internal/helppage"
+	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/netspec"
 	"gossip/cmd/gossip/internal/plotfile"
 	"gossip/cmd/gossip/internal/running"
@@ -123,7 +124,7 @@ The metrics of the shared state and of the graph, except degree, still cover the
 // parse reads the arguments of gossip simulate, and checks the flags.
 func (o *simulateOptions) parse(ctx context.Context, c *running.Command, args []string) error {
 	if !o.ui {
-		c.WarnUnused("no-browser listen", "without --ui")
+		warnUnused(c, "no-browser listen", "without --ui")
 	}
 	if o.merge { // the files of the shards have the settings
 		return experiment.CheckMerge(o.Scenario, args)
@@ -145,7 +146,7 @@ func (o *simulateOptions) plan(ctx context.Context, c *running.Command) (err err
 	inputNotes := o.InputNotes                      // after an interrupt, o.design may still be changing o
 	d, err := parallel.Interruptible(ctx, o.design) // reading an input from a pipe may block
 	if err != nil {
-		c.NoteEach(inputNotes...) // they may explain the error
+		c.PrintNotes(note.Of(note.General, inputNotes...)...) // they may explain the error
 		return err
 	}
 
@@ -272,7 +273,7 @@ func (o *simulateOptions) printNotes(c *running.Command, d *experiment.Design) {
 	first := slices.IndexFunc(c.Args, isPlot)
 	isPlotRepeated := first >= 0 && slices.ContainsFunc(c.Args[first+1:], isPlot)
 	if isPlotRepeated {
-		c.NoteEach("only the last --plot is written, " + o.Plot)
+		c.Note("only the last --plot is written, %s", o.Plot)
 	}
 
 	mayPlot := o.Plot != "" || o.shard.Count > 0 // --merge may draw the plot of a shard
@@ -281,23 +282,23 @@ func (o *simulateOptions) printNotes(c *running.Command, d *experiment.Design) {
 	}
 
 	if !o.Seed.Given && !o.printsText(c) {
-		c.NoteRandomSeed(o.Seed.Value)
+		netprint.NoteRandomSeed(c, o.Seed.Value)
 	}
 
 	switch {
 	case o.printsText(c): // the text has the adaptations and the readings
 		for _, n := range d.Notes.Only(note.Arguments) {
 			if n.IsWarning() { // a misread list should be noticed before its runs are made
-				c.PrintNote(n)
+				c.PrintNotes(n)
 			}
 		}
 	case c.WantsJSON():
 		// A script may never look at the notes in the JSON, so the notes that affect every result are printed too.
-		c.PrintNotes(d.Notes.Without(note.General, note.Model, note.Graph, note.Data))
+		c.PrintNotes(d.Notes.Without(note.General, note.Model, note.Graph, note.Data)...)
 	case o.shard.Count > 0:
-		c.PrintNotes(d.Notes)
+		c.PrintNotes(d.Notes...)
 	default: // the other notes follow with the results
-		c.PrintNotes(d.Notes.Only(report.HeadKinds()...))
+		c.PrintNotes(d.Notes.Only(report.HeadKinds()...)...)
 	}
 }
 

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/study/report"
 )
@@ -41,7 +42,7 @@ func (o *simulateOptions) printsText(c *running.Command) bool {
 // noteSeedWithoutResults prints a random seed if a failure or an interrupt leaves no text that would name it.
 func (o *simulateOptions) noteSeedWithoutResults(c *running.Command) {
 	if !o.Seed.Given && o.printsText(c) {
-		c.NoteRandomSeed(o.Seed.Value)
+		netprint.NoteRandomSeed(c, o.Seed.Value)
 	}
 }
 

@@ -19,10 +19,10 @@ import (
 
 // openWebUI shows the experiment in the web UI, which makes the runs itself.
 func (o *simulateOptions) openWebUI(ctx context.Context, c *running.Command) error {
-	c.WarnUnused("runs metrics metric chart baseline every-run trace-hash "+plotfile.ChartFlagNames, "with --ui")
+	warnUnused(c, "runs metrics metric chart baseline every-run trace-hash "+plotfile.ChartFlagNames, "with --ui")
 
 	// The page shows the notes on the run, so the terminal needs only those about the command line.
-	c.PrintNotes(o.experiment.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused))
+	c.PrintNotes(o.experiment.Notes.Only(note.Arguments, note.Default, note.Param, note.Refused)...)
 	return o.webUI.Open(ctx, c, web.Options{}, o.query)
 }
 
