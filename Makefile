@@ -32,6 +32,7 @@ PROCESS_PACKAGES = ./cmd/... $(patsubst %,./internal/%/...,cluster judge live re
 STATICCHECK = honnef.co/go/tools/cmd/staticcheck
 E2E_PACKAGE = ./internal/test/e2e
 LONG_PACKAGES = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' .)))
+SAMPLING_PACKAGES = $(sort $(dir $(shell grep -rlE --include '*_test.go' 'testenv\.(Sample|IsSelected)' .)))
 
 .PHONY: build
 build: ## build bin/gossip, and bin/gossip-node, with which nodes use less memory
@@ -51,9 +52,11 @@ test-processes:
 test-portable:
 	$(TEST) $(PORTABLE_PACKAGES)
 
-# The end-to-end tests run alone, because they build many programs. The target build fills Go's cache for them.
+# A test that -run selects takes all its cases, where make test takes a sample.
+# The long end-to-end tests run alone, because they build many programs. The target build fills Go's cache for them.
 .PHONY: test-long
-test-long: build ## run the long tests: browser, Nomad, papers, chaos, installation, the manual
+test-long: build ## run all cases, and the long tests: browser, Nomad, papers, chaos, installation, the manual
+	$(TEST) -run . -skip '^TestLong' $(SAMPLING_PACKAGES)
 	$(TEST) -timeout 30m -run '^TestLong' $(E2E_PACKAGE)
 	$(TEST) -timeout 30m -parallel 8 -run '^TestLong' $(filter-out $(E2E_PACKAGE)/,$(LONG_PACKAGES))
 

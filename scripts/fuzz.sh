@@ -13,6 +13,6 @@ go list -f '{{.Dir}}' ./... | while read -r dir; do
 	done
 	if grep -qs 'test/property"' "$dir"/*_test.go; then
 		echo "== properties in ${dir#"$PWD"/}"
-		RAPID_SEED=0 RAPID_CHECKS=$cases go test -count=1 -timeout 0 "$dir"
+		RAPID_SEED=0 RAPID_CHECKS=$cases go test -count=1 -timeout 0 -run . -skip '^TestLong' "$dir"
 	fi
 done

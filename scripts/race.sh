@@ -26,9 +26,9 @@ done
 # The tests of these packages run the goroutines of other packages.
 packages+=(./internal/{study/report,web,web/lesson,cluster/record})
 
-# These tests only compute, and the race detector would make each take 5 to 25 s. make test runs them.
+# These tests only compute, and the race detector would make each take 5 to 25 s. make test-long runs them.
 computing='^Test(LessonsTellTheTruth|Invariants|ARequestChangesNo|RowsAddUpTo|ASampleIsWhat|AFault.*HasAReason)'
-race -skip "$computing" "${packages[@]}"
+race -run . -skip "^TestLong|$computing" "${packages[@]}"
 
 scripts='bench|compare|fault|foreground|logs|maelstrom|metrics|run|send_lines|slices|trace|ui|watch'
 commands="^Test(Wait|TheTwoDrivers|MaelstromProcesses|.*Interrupt)|^TestScripts$/^($scripts)$"

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -168,7 +169,7 @@ func TestWriteRefuses(t *testing.T) {
 
 // Write reports a full disk, and stops early.
 func TestWriteFails(t *testing.T) {
-	for _, format := range allFormats() {
+	for _, format := range testenv.Sample(4, allFormats()) {
 		assert.ErrorIs(t, Write(fullDisk{}, gridShape(t, 100, 100), format, WriteOptions{}),
 			os.ErrClosed, format)
 	}

@@ -4,6 +4,8 @@ import (
 	"math"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -23,10 +25,10 @@ func TestPowerLawClustering(t *testing.T) {
 // Spencer and Tusnády, 2001); with triads its shape stays.
 func TestPowerLawDegrees(t *testing.T) {
 	const n, m, graphs = 100_000, 3, 4 // four graphs: at degree 12 the noise is 1.5 %
-	for name, tolerance := range map[string]struct {
+	for name, tolerance := range testenv.SampleByName(4, map[string]struct {
 		triad    chance
 		relative float64
-	}{"attachment": {0, 0.06}, "triads": {chanceOf(triadProbability), 0.25}} {
+	}{"attachment": {0, 0.06}, "triads": {chanceOf(triadProbability), 0.25}}) {
 		t.Run(name, func(t *testing.T) {
 			counts := map[int]int{}
 			hub := 0

@@ -12,6 +12,7 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/cluster/statedir"
 	"gossip/internal/model/fault"
+	"gossip/internal/test/testenv"
 )
 
 // signalFromOutside signals a node without its Network, and waits for the effect.
@@ -35,7 +36,8 @@ func TestMonitorNamesTheNodeAndTheCause(t *testing.T) {
 	assert.ErrorIs(t, monitor.Check(), problem.Failed)
 }
 
-func TestMonitorDoesNotBlameFaults(t *testing.T) {
+func TestLongMonitorDoesNotBlameFaults(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	n := newLab(t).start(t, 5)
 	monitor := n.Monitor()

@@ -12,6 +12,7 @@ import (
 
 	"gossip/internal/judge/verdict"
 	"gossip/internal/model/link"
+	"gossip/internal/test/testenv"
 )
 
 // TestCausesOfWrongCounters runs each wrong counter with several seeds. Every wrong sum must have the true cause.
@@ -32,7 +33,7 @@ func TestCausesOfWrongCounters(t *testing.T) {
 			return delta
 		})
 
-	for name, tt := range map[string]struct {
+	for name, tt := range testenv.SampleByName(4, map[string]struct {
 		program  counterProgram
 		nodes    int
 		clients  int // the number of clients of each node; 0 means one
@@ -78,7 +79,7 @@ func TestCausesOfWrongCounters(t *testing.T) {
 		"a retry of an encoded delta counts again": {program: encoded, nodes: 2, workload: "g-counter",
 			fault: "cut 2 -> 1 to 2s",
 			want:  `repeats all or part of what came at [01].\d+s, from n0 at [34].`},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			numWrong := 0

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/judge/explain"
 	"gossip/internal/judge/judgetest"
 	"gossip/internal/model/link"
+	"gossip/internal/test/testenv"
 )
 
 // TestNoEdgeIsGuessed compares every explained arrival with what the node knows about its sender.
@@ -30,7 +31,7 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 		return isEarly
 	}
 	ownTypes, oneType := func(step string) string { return step }, func(string) string { return "gossip" }
-	for name, tt := range map[string]struct {
+	for name, tt := range testenv.SampleByName(4, map[string]struct {
 		behaviors []behavior
 		fault     string
 		probe     time.Duration
@@ -47,7 +48,7 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 		"offers":                  {with(offers(ownTypes)), "", 0, 1, 1},
 		"offers with one type":    {with(offers(oneType)), "", 0, 0.1, 0.9},
 		"the same, and is probed": {with(offers(oneType)), "", 20 * time.Millisecond, 0.9, 1},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			tr := trial{behaviors: tt.behaviors, change: func(c *Config) {

@@ -25,7 +25,7 @@ import (
 var seeds = flag.Int("seeds", 15, "how many random fault plans each protocol goes through")
 
 // quickSeeds is how many of them make test runs.
-const quickSeeds = 2
+const quickSeeds = 1
 
 func TestLongStorms(t *testing.T) {
 	testenv.Long(t)
@@ -33,6 +33,8 @@ func TestLongStorms(t *testing.T) {
 	t.Run("mass", TestMassIsConserved)
 	t.Run("memberships", TestStormsOverMemberships)
 	t.Run("state", TestStateAfterStorms)
+	t.Run("swim without a roster", TestSwimDoesTheSameWithoutARoster)
+	t.Run("any member", TestAnyMemberSkipsNoneThatIsAwayOrGone)
 }
 
 // randomFaults returns faults that are all over after two seconds. As in a timeline of a plan, only live
@@ -322,7 +324,7 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 
 // TestAPauseWithoutAnEnd does not keep a run from ending. The paused node lives, so not all are covered.
 func TestAPauseWithoutAnEnd(t *testing.T) {
-	for _, info := range catalog.Protocols() {
+	for _, info := range testenv.Sample(4, catalog.Protocols()) {
 		for _, kind := range []string{topology.Full, topology.Random} {
 			for _, synchronous := range []bool{false, true} {
 				cfg := runspec.Config{

@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/model/measure"
 	"gossip/internal/model/runspec"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -24,7 +25,8 @@ func TestFailedProbesIncludeProbesOfSuspects(t *testing.T) {
 }
 
 // A suspicion that a fault has raised can become a death long after the fault. A run must not end before that.
-func TestRunWaitsForOpenSuspicions(t *testing.T) {
+func TestLongRunWaitsForOpenSuspicions(t *testing.T) {
+	testenv.Long(t)
 	protocol := over(t, "swim", "", likeMemberlist)
 	lateDeaths := 0
 	for seed := range uint64(5) {

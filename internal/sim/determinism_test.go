@@ -14,6 +14,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 
 	"github.com/stretchr/testify/assert"
@@ -82,7 +83,7 @@ func TestSameSeedSameRun(t *testing.T) {
 	}
 	worker := NewWorker()
 	for _, info := range catalog.Protocols() {
-		for name, change := range map[string]func(*runspec.Config){
+		for name, change := range testenv.SampleByName(8, map[string]func(*runspec.Config){
 			"uniform": func(c *runspec.Config) { c.Network.Latency = link.Uniform(5*ms, 20*ms) },
 			"per link": func(c *runspec.Config) {
 				c.Network = link.Settings{Latency: link.Exponential(10 * ms), PerLink: true, Bandwidth: 50_000}
@@ -103,7 +104,7 @@ func TestSameSeedSameRun(t *testing.T) {
 				c.Rounds.Synchronous = true
 				c.Faults = pause(c.Protocol.RoundLength(), 2*c.Protocol.RoundLength(), 2, 9)
 			},
-		} {
+		}) {
 			t.Run(info.Name+" "+name, func(t *testing.T) {
 				cfg := runspec.Config{
 					Graph: graph(t, topology.Random, 24, 5), Protocol: newProtocol(t, info.Name), Seed: 7,

@@ -8,6 +8,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 
 	"github.com/stretchr/testify/assert"
@@ -50,7 +51,8 @@ func TestConvergenceDoesNotDependOnTheUnit(t *testing.T) {
 }
 
 // Each of two cliques can become stable between two uses of the only link that joins them.
-func TestARarelyUsedLinkKeepsARunGoing(t *testing.T) {
+func TestLongARarelyUsedLinkKeepsARunGoing(t *testing.T) {
+	testenv.Long(t)
 	const size = 40
 	edges := [][2]int32{{size, size + 1}}
 	for a := int32(1); a <= size; a++ {

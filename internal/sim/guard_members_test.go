@@ -13,6 +13,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/topology"
 
@@ -160,7 +161,7 @@ func TestTheGuardNamesTheMistakesOfAMembership(t *testing.T) {
 		return inEachCycle(func(v *viewer, e protocol.Env) { v.view = append(v.view, id(v, e)) })
 	}
 
-	for want, v := range map[string]viewer{
+	for want, v := range testenv.SampleByName(4, map[string]viewer{
 		"panicked: oh":                inEachCycle(func(*viewer, protocol.Env) { panic("oh") }),
 		"cannot call Env.Relay":       inEachCycle(func(_ *viewer, e protocol.Env) { e.Relay(2, 0) }),
 		"cannot call Env.Flood":       inEachCycle(func(_ *viewer, e protocol.Env) { e.Flood(0, 0) }),
@@ -205,7 +206,7 @@ func TestTheGuardNamesTheMistakesOfAMembership(t *testing.T) {
 		"never lets time pass": {
 			linkFailed: func(_ *viewer, e protocol.Env, peer protocol.NodeID) { e.Send(peer, hello) },
 		},
-	} {
+	}) {
 		t.Run(want, func(t *testing.T) {
 			_, err := Run(t.Context(), v.over(t, protocolNamed(t, "rumor"), "crash 3 at 1s"))
 			require.ErrorContains(t, err, want)
@@ -259,7 +260,8 @@ func TestAllProtocolsRunOverMutualViews(t *testing.T) {
 	}
 }
 
-func TestPartsSpreadOverAMembership(t *testing.T) {
+func TestLongPartsSpreadOverAMembership(t *testing.T) {
+	testenv.Long(t)
 	c := coder{count: 6, needed: 3}
 	r, err := Run(t.Context(), viewer{}.over(t, c.config(t).Protocol.Info()))
 	require.NoError(t, err)

@@ -148,7 +148,7 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		e.Send(e.Peers().At(0), protocol.Packet{Kind: listKind, Notices: notices})
 	})
 	reusing.receive = func(_ protocol.Env, _ protocol.NodeID, p protocol.Packet) { p.Notices[0].Value++ }
-	for want, s := range map[string]scripted{
+	for want, s := range testenv.SampleByName(4, map[string]scripted{
 		"panicked: runtime error: index out of range":  onDelivery(func(e protocol.Env) { _ = e.Topics()[0] }),
 		"panicked: the node has no message at this":    onDelivery(func(e protocol.Env) { e.Relay(2, 99) }),
 		"panicked: the number of a timer must be":      onDelivery(func(e protocol.Env) { e.SetTimer(64, e.Now()) }),
@@ -170,7 +170,7 @@ func TestMistakesOfAUsersProtocolAreNamed(t *testing.T) {
 		"its nodes still send packets or set timers": echo,
 		"never lets time pass":                       ticking(0),
 		"its packets or timers multiply":             {duplicate: protocol.Env.Flood},
-	} {
+	}) {
 		_, err := s.run(t)
 		assert.ErrorContains(t, err, want)
 		assert.Regexp(t, "^protocol mine ", err, want)

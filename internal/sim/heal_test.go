@@ -21,7 +21,7 @@ import (
 var plans = flag.Int("plans", 40, "how many random fault plans each membership has to heal from")
 
 // quickPlans is how many of them make test runs.
-const quickPlans = 2
+const quickPlans = 1
 
 func TestLongOverlaysHeal(t *testing.T) {
 	testenv.Long(t)

@@ -53,7 +53,7 @@ func withFaults(t testing.TB, protocol *gossip.Protocol, kind string, n int, see
 // Every protocol that guarantees delivery does so over every membership, after short storms and after long
 // ones.
 func TestStormsOverMemberships(t *testing.T) {
-	for _, m := range catalog.Memberships()[1:] {
+	for _, m := range testenv.Sample(4, catalog.Memberships()[1:]) {
 		for k, info := range catalog.Protocols() {
 			_, err := catalog.NewProtocolOver(m.Name, info.Name, nil)
 			if err != nil || !info.Reliable {
@@ -98,8 +98,8 @@ func TestNetworksMendThemselves(t *testing.T) {
 	for _, setting := range []string{"sampling:", "sampling:mode=push heal=3",
 		"sampling:select=tail fanout=2",
 		"sampling:heal=15 peers=roundrobin", "hyparview:", "swim:", "swim:rings=0", "phi:"} {
-		for _, faults := range []string{"crash 50%", "partition 50% for 3m", "partition 1 for 3m",
-			"churn 5% every 3s", "pause 30% for 1m"} {
+		for _, faults := range testenv.Sample(5, []string{"crash 50%", "partition 50% for 3m", "partition 1 for 3m",
+			"churn 5% every 3s", "pause 30% for 1m"}) {
 			t.Run(setting+"/"+faults, func(t *testing.T) {
 				t.Parallel()
 				name, params, _ := strings.Cut(setting, ":")
@@ -115,7 +115,7 @@ func TestNetworksMendThemselves(t *testing.T) {
 }
 
 func TestMembershipsInBothModelsOfTime(t *testing.T) {
-	for _, m := range catalog.Memberships()[1:] {
+	for _, m := range testenv.Sample(4, catalog.Memberships()[1:]) {
 		params := map[string]string{"phi": "threshold=0.5"}[m.Name] // to detect a crash of 3 s
 		cfg := withFaults(t, over(t, m.Name, "", params), "random", 20, 1, "crash 3 at 1s for 3s")
 		cfg.Network.Loss, cfg.Until = 0.05, 6*time.Second

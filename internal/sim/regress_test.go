@@ -10,6 +10,7 @@ import (
 	"gossip/internal/model/link"
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 
 	"github.com/stretchr/testify/assert"
@@ -81,12 +82,12 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 	for i := range half {
 		half[i] = i + 1
 	}
-	for name, faults := range map[string]fault.Timeline{
+	for name, faults := range testenv.SampleByName(4, map[string]fault.Timeline{
 		"partition": {{Kind: fault.Split, Groups: [][]int{half}},
 			{At: 2 * time.Second, Kind: fault.SplitEnd}},
 		"crash": {{At: time.Second, Kind: fault.Down, Nodes: half},
 			{At: 2 * time.Second, Kind: fault.Up, Nodes: half}},
-	} {
+	}) {
 		r := run(t, runspec.Config{
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "hybrid"), Seed: 3, Faults: faults,
 			Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []runspec.Message{{Origin: 2000}},

@@ -8,10 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/link"
+	"gossip/internal/test/testenv"
 )
 
 // A bandwidth that delays no packet turns the sampling off, and so gives the run to compare with.
-func TestASampledWarmUpKeepsTheFiguresOfPhi(t *testing.T) {
+func TestLongASampledWarmUpKeepsTheFiguresOfPhi(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	cfg := withFaults(t, over(t, "phi", "", ""), "full", 200, 1, "crash 150 at 1s")
 	cfg.Messages = nil

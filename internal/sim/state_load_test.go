@@ -13,6 +13,7 @@ import (
 	"gossip/internal/model/link"
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -31,7 +32,8 @@ func largeWrites(count, keys int, period time.Duration) (writes []runspec.Write)
 
 // The writes are faster than the link can carry. The peers lag, but they always have all writes up to
 // some point.
-func TestHeavyWritesOnASlowLink(t *testing.T) {
+func TestLongHeavyWritesOnASlowLink(t *testing.T) {
+	testenv.Long(t)
 	const keys, count, period = 200, 800, 50 * ms
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 3, 1)
 	cfg.Messages = nil
@@ -74,7 +76,7 @@ func TestANarrowLinkIsNotStuck(t *testing.T) {
 }
 
 func TestStateReachesAllPeersOfAHub(t *testing.T) {
-	for _, kind := range []string{"star", "hubs", "full"} {
+	for _, kind := range testenv.Sample(3, []string{"star", "hubs", "full"}) {
 		cfg := withFaults(t, newProtocol(t, "dedup"), kind, 1500, 1)
 		cfg.Messages = nil
 		cfg.Writes = []runspec.Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 50*ms, 2, "set other v")}

@@ -80,7 +80,7 @@ func (a *stateAudit) Observe(r trace.Record) {
 // TestStateAfterStorms: with every protocol over every membership, beside messages. Nodes crash and restart
 // empty, packets get lost, doubled and overtaken, deltas have many parts, and deletions are soon forgotten.
 func TestStateAfterStorms(t *testing.T) {
-	for _, m := range catalog.Memberships() {
+	for _, m := range testenv.Sample(5, catalog.Memberships()) {
 		for k, info := range catalog.Protocols() {
 			protocol, err := catalog.NewProtocolOver(m.Name, info.Name, nil)
 			if err != nil {
@@ -157,13 +157,13 @@ func TestDeletedKeysStayDeleted(t *testing.T) {
 		writeAt(t, time.Minute, 5, "delete color"), writeAt(t, time.Minute, 6, "remove-element team bob"),
 		writeAt(t, time.Minute, 1, "set kept yes"), writeAt(t, 80*time.Minute, 5, "set later yes"),
 	}
-	for name, faults := range map[string][]string{
+	for name, faults := range testenv.SampleByName(3, map[string][]string{
 		"a short partition":         {"partition 1..3 from 10s to 2m"},
 		"longer than the grace":     {"partition 1..3 from 10s to 2h"},
 		"the deleter restarts":      {"partition 1..3 from 10s to 2h", "crash 5 from 90m to 100m"},
 		"a node is paused":          {"pause 2 from 10s to 2h"},
 		"a new life gets old state": {"partition 1..3 from 10s to 2h", "crash 2 from 80m to 81m"},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			cfg := withWrites(t, 6, writes, faults...)
 			cfg.Until = 3 * hour
@@ -235,7 +235,8 @@ func TestTheSenderRestartsBetweenTwoParts(t *testing.T) {
 	}
 }
 
-func TestEachEntryComesOnce(t *testing.T) {
+func TestLongEachEntryComesOnce(t *testing.T) {
+	testenv.Long(t)
 	const nodes, keys = 50, 2000
 	cfg := withFaults(t, newProtocol(t, "dedup"), "random", nodes, 1)
 	for i := range keys {

@@ -40,10 +40,10 @@ func (x *stage) cutPeers(inward, outward bool) []int {
 
 // With 200 nodes, the probes alone would take minutes to find the cut links.
 func TestSwimReplacesSilentLinks(t *testing.T) {
-	for _, row := range []struct {
+	for _, row := range testenv.Sample(3, []struct {
 		nodes           int
 		inward, outward bool
-	}{{8, true, false}, {8, false, true}, {8, true, true}, {200, true, false}, {200, false, true}} {
+	}{{8, true, false}, {8, false, true}, {8, true, true}, {200, true, false}, {200, false, true}}) {
 		t.Run(fmt.Sprint(row), func(t *testing.T) {
 			x := newStage(t, over(t, "swim", "dedup", ""), row.nodes, row.nodes)
 			before, cut := x.overlay(), x.cutPeers(row.inward, row.outward)

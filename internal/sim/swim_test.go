@@ -16,6 +16,7 @@ import (
 	"gossip/internal/plugin/membership/hyparview"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/membership/view"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -352,7 +353,7 @@ func TestInventedMembersEvictNobody(t *testing.T) {
 	for id := range gossip.NodeID(10_000) {
 		invented = append(invented, alive(id+21, 0))
 	}
-	for _, m := range catalog.Memberships()[1:] {
+	for _, m := range testenv.Sample(4, catalog.Memberships()[1:]) {
 		t.Run(m.Name, func(t *testing.T) {
 			x := newStage(t, over(t, m.Name, "", ""), 20, 10_020)
 			x.wait(time.Minute)

@@ -8,10 +8,8 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -108,7 +106,7 @@ func tracedRuns(t testing.TB) map[string]runspec.Config {
 // the line protocol.
 func TestSameSeedSameTrace(t *testing.T) {
 	used := NewWorker()
-	for name, cfg := range tracedRuns(t) {
+	for name, cfg := range testenv.SampleByName(6, tracedRuns(t)) {
 		t.Run(name, func(t *testing.T) {
 			want := traceOf(t, NewWorker(), cfg)
 			assert.Equal(t, want, traceOf(t, used, cfg), "by a worker that was used before")
@@ -179,10 +177,9 @@ func underway(t *testing.T, cfg runspec.Config) int {
 // fuses multiplications with additions, give the same traces. After an intended change: go test
 // ./internal/sim -run Golden -update
 func TestGoldenTraces(t *testing.T) {
-	runs := tracedRuns(t)
 	var hashes strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(runs)) {
-		got := traceOf(t, NewWorker(), runs[name])
+	for name, cfg := range testenv.SampleByName(4, tracedRuns(t)) {
+		got := traceOf(t, NewWorker(), cfg)
 		reader, err := trace.NewReader(strings.NewReader(got))
 		require.NoError(t, err)
 		for err == nil {
@@ -194,7 +191,14 @@ func TestGoldenTraces(t *testing.T) {
 			golden(t, name+".trace", got)
 		}
 	}
-	golden(t, "traces.sha256", hashes.String())
+
+	if testenv.IsSelected() {
+		golden(t, "traces.sha256", hashes.String())
+		return
+	}
+	all, err := os.ReadFile(filepath.Join("testdata", "traces.sha256"))
+	require.NoError(t, err)
+	assert.Subset(t, strings.Split(string(all), "\n"), strings.Split(hashes.String(), "\n"))
 }
 
 // golden compares a text with a file.

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/view"
+	"gossip/internal/test/testenv"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -93,7 +94,7 @@ func TestReconnectionLeavesHealthySamplingAsItIs(t *testing.T) {
 		return deviation, clustering
 	}
 
-	for _, params := range []string{"size=30", "size=8", "timeout=0", "heal=15 swap=0"} {
+	for _, params := range testenv.Sample(4, []string{"size=8", "size=30", "timeout=0", "heal=15 swap=0"}) {
 		t.Run(params, func(t *testing.T) {
 			wantDeviation, wantClustering := measure(t, params+" reconnect=0")
 			deviation, clustering := measure(t, params)

@@ -11,14 +11,19 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/test/overlays"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/protocol/protocoltest"
 )
 
-func TestCorrectMembershipsConform(t *testing.T) {
+func TestACorrectMembershipConforms(t *testing.T) {
+	protocoltest.CheckMembership(t, greeter(mistakes{}))
+}
+
+func TestLongOverlaysConform(t *testing.T) {
+	testenv.Long(t)
 	protocoltest.CheckMembership(t, overlays.Cyclon, "view=5 cyclon_swap=2")
 	protocoltest.CheckMembership(t, overlays.Mutual, "peers=3")
-	protocoltest.CheckMembership(t, greeter(mistakes{}))
 }
 
 // A protocol may have a method View for its own purposes.
@@ -164,7 +169,13 @@ func TestMistakesAreNamed(t *testing.T) {
 		return
 	}
 
-	for name, f := range all {
+	if !testenv.IsSelected() {
+		for _, slow := range []string{"broken links", "never decides", "no answer", "split"} {
+			delete(all, slow)
+		}
+	}
+
+	for name, f := range testenv.SampleByName(3, all) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			cmd := exec.Command(os.Args[0], "-test.run=^TestMistakesAreNamed$", "-test.short")

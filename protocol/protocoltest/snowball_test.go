@@ -4,17 +4,18 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/protocol/protocoltest"
 )
 
 func TestProtocolsWithoutMessagesConform(t *testing.T) {
-	for _, b := range []snowball{
+	for _, b := range testenv.Sample(4, []snowball{
 		{pause: 100 * time.Millisecond},
 		{pause: 100 * time.Millisecond, hasInterval: true},
 		{pause: 15 * time.Second},
 		{pause: 0},
-	} {
+	}) {
 		protocoltest.CheckWithoutMessages(t, b.declare())
 	}
 }

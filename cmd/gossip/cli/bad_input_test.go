@@ -14,6 +14,7 @@ import (
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/test/testenv"
 )
 
 // badLine is a wrong command line.
@@ -32,8 +33,9 @@ func TestBadCommandLines(t *testing.T) {
 		"simulate, memory", "simulate, huge network with a dense default topology",
 	}
 
-	for _, tt := range slices.Concat(ofTheProgram(), ofMessages(), ofNodes(), ofTopologies(), ofOthers(),
-		ofSimulations(), ofTraces(), ofNearMisses()) {
+	lines := slices.Concat(ofTheProgram(), ofMessages(), ofNodes(), ofTopologies(), ofOthers(),
+		ofSimulations(), ofTraces(), ofNearMisses())
+	for _, tt := range testenv.Sample(10, lines) {
 		t.Run(tt.name, func(t *testing.T) {
 			code, stdout, stderr := execute(t, tt.args...)
 			assert.Equal(t, exit.Usage, code, stderr)

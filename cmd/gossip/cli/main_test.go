@@ -20,6 +20,7 @@ import (
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/text"
 	"gossip/internal/model/measure"
+	"gossip/internal/test/testenv"
 )
 
 func TestMain(m *testing.M) { clitest.Main(m, runTestProgram, "lab", "observed") }
@@ -85,7 +86,7 @@ func TestHelpDefinesEveryMetricOnce(t *testing.T) {
 func TestHelpFitsATerminal(t *testing.T) {
 	t.Parallel()
 	root := newRootCommand(clitest.NewCommand(), commandGroups(nil))
-	for _, cmd := range commandTree(root) {
+	for _, cmd := range testenv.Sample(5, commandTree(root)) {
 		_, help, _ := execute(t, strings.Fields(cmd.CommandPath() + " --help")[1:]...)
 		_, full, _ := execute(t, append([]string{"help"}, strings.Fields(cmd.CommandPath())[1:]...)...)
 		assert.NotContains(t, help+full, strings.TrimSpace(helppage.DetailsMarker))

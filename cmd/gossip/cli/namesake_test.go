@@ -173,7 +173,7 @@ func TestParamsNamedLikeSettingsChangeNoSetting(t *testing.T) {
 func TestNamesakesCanBeSwept(t *testing.T) {
 	t.Parallel()
 	names := "per against loss topology protocol path from runs low time namesake_sum with-hyphen"
-	sweepNamesakes(t, strings.Fields(names))
+	sweepNamesakes(t, testenv.Sample(4, strings.Fields(names)))
 }
 
 func TestLongEachNamesakeCanBeSwept(t *testing.T) {
@@ -238,10 +238,10 @@ func TestParamAndFlagOfOneNameAreSweptTogether(t *testing.T) {
 func TestUsersMetricsReplaceBuiltInOnes(t *testing.T) {
 	t.Parallel()
 	params := []string{"a"}
-	for metric, want := range map[string]float64{
+	for metric, want := range testenv.SampleByName(4, map[string]float64{
 		"max_load": 100, "path_length": 100, "t_urgent": 100, "mean_hop": 1, "namesake_sum_max": 100,
 		"delivery_ratio": 100, "delivery_reliability": 100,
-	} {
+	}) {
 		name, _, _ := strings.Cut(metric, "_")
 		args := strings.Fields("simulate line -n 6 --runs 1 --seed 1 --protocol dedup," + name + " --metrics " + metric)
 		shard := lab(t, params, append(args, "--shard", "1/1")...)

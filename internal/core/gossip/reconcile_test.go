@@ -212,13 +212,14 @@ func TestWantsThatDoNotFit(t *testing.T) {
 	}
 }
 
-// TestReconcileOneMissing is the exact structure of range-based reconciliation: with one of n messages
+// TestLongReconcileOneMissing is the exact structure of range-based reconciliation: with one of n messages
 // missing, and L splits until fewer than 32 are left in a part, 16 L fingerprints cross in L packets.
 // What follows depends on who lists. In the reference the client lists, or gets a list, and knows then
 // what is missing, in L+1 packets (odd L) or L+2 (even L). Ours brings the message as well: where the
 // one that lacks it gets the list, it asks for it with one packet more, and its own list is answered
 // with the message rather than with another list.
-func TestReconcileOneMissing(t *testing.T) {
+func TestLongReconcileOneMissing(t *testing.T) {
+	testenv.Long(t)
 	for n, splits := range map[int]int{1000: 2, 10_000: 3, 100_000: 3} {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(uint64(n), 1))
@@ -335,7 +336,8 @@ func requireReconciledQuick(t testing.TB, a, b *Store) exchange {
 	return e
 }
 
-func TestCostFollowsTheDifference(t *testing.T) {
+func TestLongCostFollowsTheDifference(t *testing.T) {
+	testenv.Long(t)
 	cost := func(n, d int) float64 {
 		const runs = 5
 		bytes := 0

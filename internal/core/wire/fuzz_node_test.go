@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 )
 
 // testedNode is a node with a simple driver. It receives lines from its peers 1 and 2.
@@ -103,7 +104,7 @@ func FuzzNode(f *testing.F) {
 	lines := packetLines()
 	for i := range catalog.Protocols() {
 		f.Add(uint8(i), []byte(strings.Join(lines, "\n")))
-		for _, line := range lines {
+		for _, line := range testenv.Sample(10, lines) {
 			f.Add(uint8(i), []byte(line+"\n"+line))
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -61,7 +63,8 @@ func TestContactLists(t *testing.T) {
 }
 
 // Weights and timestamps in the third column may look like nodes, and a sorted first column like times.
-func TestEdgeListsAreNoContactLists(t *testing.T) {
+func TestLongEdgeListsAreNoContactLists(t *testing.T) {
+	testenv.Long(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 300 {
 		nodes := []int{4, 8, 20, 100, 400}[random.IntN(5)]

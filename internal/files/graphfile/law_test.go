@@ -24,7 +24,7 @@ import (
 // The only exceptions are those that ambiguity lists.
 func TestATableIsReadAsWrittenOrRefused(t *testing.T) {
 	t.Parallel()
-	const quickCases = 1500
+	const quickCases = 300
 	forms := tableForms()
 	order := rand.New(rand.NewPCG(0, 0)).Perm(len(forms))
 

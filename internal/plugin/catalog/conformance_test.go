@@ -58,7 +58,7 @@ func TestProtocolsConform(t *testing.T) {
 	for _, row := range Protocols() {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
-			gossiptest.CheckProtocol(t, row, variants[row.Name]...)
+			gossiptest.CheckProtocol(t, row, testenv.Sample(6, variants[row.Name])...)
 		})
 	}
 }

@@ -10,7 +10,8 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-func TestRandomIncidentsShowTheirCulpritsAndSpareHealthyNodes(t *testing.T) {
+func TestLongRandomIncidentsShowTheirCulpritsAndSpareHealthyNodes(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	checkAccuracy(t, accuracy.Options{Seed: 1, Incidents: 120, MaxNodes: 16})
 }

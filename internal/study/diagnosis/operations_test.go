@@ -22,7 +22,7 @@ func (s *script) shift(agent id, by time.Duration) {
 	}
 }
 
-func TestLongLivedMembersAmongShortLivedOnesDoNotStandOut(t *testing.T) {
+func TestLastingMembersAmongShortLivedOnesDoNotStandOut(t *testing.T) {
 	const servers, clients, lifetime = 5, 400, 600
 	s := newScript(servers)
 	random := rand.New(rand.NewPCG(1, 1))

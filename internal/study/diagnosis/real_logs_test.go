@@ -217,7 +217,7 @@ func TestLongDraftsOfOtherLosses(t *testing.T) {
 }
 
 func checkDrafts(t *testing.T, sets ...string) {
-	for _, set := range sets {
+	for _, set := range testenv.Sample(4, sets) {
 		files, _ := logsOf(t, set)
 		r := diagnoseFiles(t, files)
 		require.NoError(t, r.AddDraft(t.Context()))

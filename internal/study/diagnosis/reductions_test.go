@@ -14,6 +14,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/agentlog"
+	"gossip/internal/test/testenv"
 )
 
 // setsWithoutAWrongSetup returns the directories of all such sets.
@@ -97,7 +98,8 @@ func diagnoseParts(t *testing.T, set string, check func(r *Report, label string)
 	}
 }
 
-func TestNoPartOfLogsWithARightSetupShowsAWrongOne(t *testing.T) {
+func TestLongNoPartOfLogsWithARightSetupShowsAWrongOne(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	diagnoses := 0
 	for _, set := range setsWithoutAWrongSetup(t) {

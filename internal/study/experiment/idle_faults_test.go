@@ -14,12 +14,13 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 )
 
 // TestAFaultThatTouchesNothingHasAReason adds one fault to random settings, and compares the runs with and without it.
 // Package report turns each reason into a note.
 func TestAFaultThatTouchesNothingHasAReason(t *testing.T) {
-	for _, info := range catalog.Protocols() {
+	for _, info := range testenv.Sample(6, catalog.Protocols()) {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			without := append(drawSettings(t, info), "--runs", "1", "--trace-hash")
 			added := drawDoubtfulFault(t, slices.Contains(without, "--synchronous"))

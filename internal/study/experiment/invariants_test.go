@@ -17,12 +17,13 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 )
 
 // TestInvariants checks the relations that hold between the metrics of every run, and what each end reason of
 // doc/spec/file-formats.md implies, on random settings and faults.
 func TestInvariants(t *testing.T) {
-	for _, info := range catalog.Protocols() {
+	for _, info := range testenv.Sample(6, catalog.Protocols()) {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			cfg := drawRun(t, info)
 			result, err := sim.Run(t.Context(), cfg)

@@ -14,12 +14,13 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 )
 
 // TestMeansFitTheirRows checks each metric that has rows per node or per message, on random settings and faults.
 func TestMeansFitTheirRows(t *testing.T) {
 	t.Parallel()
-	for _, info := range catalog.Protocols() {
+	for _, info := range testenv.Sample(6, catalog.Protocols()) {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			cfg := drawRun(t, info, "--metrics", "all")
 

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 )
 
 // TestEveryEmptyResultHasAReason checks that the text has a metric for the work of the run, and explains each dash.
@@ -22,7 +23,7 @@ func TestEveryEmptyResultHasAReason(t *testing.T) {
 	explained := regexp.MustCompile(`no value for ([^:]+): `)
 	otherMetrics := regexp.MustCompile(`^\w+ and (\d+) other metrics$`)
 
-	for _, info := range catalog.Protocols() {
+	for _, info := range testenv.Sample(6, catalog.Protocols()) {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			words := append(experiment.DrawSettings(t, info), "--runs", "1")
 			if among := rapid.SampledFrom([]string{"", "", "affected", "2"}).Draw(t, "among"); among != "" {

@@ -25,7 +25,7 @@ func bytesOf(t testing.TB, g *topology.Graph, format Format, opts Options) []byt
 }
 
 func TestDrawIsDeterministic(t *testing.T) {
-	for _, d := range drawings(t) {
+	for _, d := range testenv.Sample(4, drawings(t)) {
 		if d.graph.Len() > 100 {
 			continue
 		}

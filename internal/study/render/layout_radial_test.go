@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
@@ -65,7 +66,7 @@ func TestTreesHaveNoCrossings(t *testing.T) {
 		assert.Zero(t, countEdgesUnderNodes(s), "%s as %s", name, kind)
 	}
 
-	for _, n := range []int{5, 16, 60, 300} {
+	for _, n := range testenv.Sample(2, []int{5, 16, 60, 300}) {
 		for seed := range uint64(3) {
 			name := fmt.Sprintf("%d nodes, seed %d", n, seed)
 			check(name, "powerlaw", powerLaw(t, n, 1, seed))

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/test/property"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
@@ -39,7 +40,6 @@ func drawings(t testing.TB) []drawing {
 		{"small world 100", "force", regular(t, 100, 1), Options{Kind: "smallworld"}},
 		{"power law 16", "force", hubs(t, 16, 1), Options{Kind: "powerlaw"}},
 		{"power law 100", "force", hubs(t, 100, 1), Options{Kind: "powerlaw"}},
-		{"power law 1000", "force", hubs(t, 1000, 1), Options{Kind: "powerlaw"}},
 		{"turan 16", "partitions", partite, Options{Kind: "turan", Groups: groups}},
 		{"turan with many partitions", "partitions", many, Options{Kind: "turan", Groups: manyGroups}},
 		{"turan of single nodes", "circle", singles, Options{Kind: "turan", Groups: singlesGroups}},
@@ -52,7 +52,6 @@ func drawings(t testing.TB) []drawing {
 		{"star 16", "star", starOf(t, 16), Options{Kind: "star"}},
 		{"star without its hub", "star", without(t, starOf(t, 16), 1), Options{Kind: "star"}},
 		{"tree 31", "tree", treeOf(t, 31, 2), Options{Kind: "tree"}},
-		{"tree 1000", "tree", treeOf(t, 1000, 3), Options{Kind: "tree"}},
 		{"tree from a file", "branches", treeOf(t, 100, 3), Options{Kind: "file"}},
 		{"power law that is a tree", "branches", powerLaw(t, 60, 1, 1), Options{Kind: "powerlaw"}},
 		{"tree cut", "tree", without(t, treeOf(t, 31, 2), 2, 6), Options{Kind: "tree"}},
@@ -62,6 +61,12 @@ func drawings(t testing.TB) []drawing {
 		{"one node", "line", path(t, 1), Options{}},
 		{"two nodes", "line", path(t, 2), Options{}},
 		{"two strangers", "line", without(t, path(t, 3), 2), Options{Kind: "random"}},
+	}
+
+	if testenv.IsSelected() { // these take most of the time
+		all = append(all,
+			drawing{"power law 1000", "force", hubs(t, 1000, 1), Options{Kind: "powerlaw"}},
+			drawing{"tree 1000", "tree", treeOf(t, 1000, 3), Options{Kind: "tree"}})
 	}
 	return all
 }
@@ -175,9 +180,9 @@ func TestLabelsVanishBeforeTheyAreIllegible(t *testing.T) {
 		n       int
 		visible bool
 	}{{16, true}, {100, true}, {1000, false}} {
-		for name, g := range map[string]*topology.Graph{"random": regular(t, tc.n, 1),
+		for name, g := range testenv.SampleByName(3, map[string]*topology.Graph{"random": regular(t, tc.n, 1),
 			"powerlaw": hubs(t, tc.n, 1),
-			"circular": cycle(t, tc.n)} {
+			"circular": cycle(t, tc.n)}) {
 			d := drawing{graph: g, opts: Options{Kind: name}}
 			assert.Equal(t, tc.visible, d.scene().fontSize > 0, "%s %d", name, tc.n)
 		}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/unicode"
@@ -65,7 +67,7 @@ func texts(t *testing.T, r *pdf.Reader) []string {
 }
 
 func TestPDFHoldsEveryNodeAndEdgeAsVectors(t *testing.T) {
-	for _, d := range drawings(t) {
+	for _, d := range testenv.Sample(3, drawings(t)) {
 		file := bytesOf(t, d.graph, PDF, d.opts)
 		all := operations(openPDF(t, file))
 		assert.Equal(t, d.graph.EdgeCount(), countOf(all, "S"), "%s: edges", d.name)

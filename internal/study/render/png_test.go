@@ -7,6 +7,8 @@ import (
 	"image/png"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -33,7 +35,7 @@ func at(img image.Image, p point) RGB {
 
 func TestPNGShowsTheScene(t *testing.T) {
 	shown := make(map[string]bool)
-	for _, d := range drawings(t) {
+	for _, d := range testenv.Sample(3, drawings(t)) {
 		if shown[d.layout] || d.graph.Len() > 40 { // the same code, only slower
 			continue
 		}

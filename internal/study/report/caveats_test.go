@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
 )
 
 func notesOf(r *Report) string {
@@ -55,7 +56,7 @@ func TestEveryKindOfFigureHasTheCaveatsOfTheTableOnce(t *testing.T) {
 
 func TestAPresetWithoutAProtocolShowsNoUnaskedMessages(t *testing.T) {
 	const caveat = "the preset has no protocol for messages"
-	for _, preset := range scenario.Presets() {
+	for _, preset := range testenv.Sample(5, scenario.Presets()) {
 		if preset.Flag("protocol") != "" {
 			continue
 		}

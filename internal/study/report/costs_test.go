@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -21,7 +23,7 @@ func TestCostsAndDeliveries(t *testing.T) {
 		star    = "star -n 10 --protocol dedup --latency 1s "
 		forever = "full -n 1000 --runs 20 --latency 0s --param stop=never --param interval=1s "
 	)
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(4, []struct {
 		flags, fault, metric string
 		want, margin         float64
 	}{
@@ -57,7 +59,7 @@ func TestCostsAndDeliveries(t *testing.T) {
 		{"-n 60 --protocol gossipsub", "join 50% at 10s", "delivery_ratio", 1, 0},
 		{star, "crash 2..3 at 500ms", "delivery_ratio", 0.8, 0},
 		{star + "--among 2..3", "crash 2..3 at 5s", "t_last", 1, 0},
-	} {
+	}) {
 		r := reportOf(t, designOf(t, c.flags, c.fault))
 		assert.InDelta(t, c.want, meansOf(r, c.metric)[0], c.margin+1e-9, "%s of %s %s", c.metric, c.flags, c.fault)
 	}
@@ -67,7 +69,7 @@ func TestCostsAndDeliveries(t *testing.T) {
 // Each bound lies far from the result of the opposite mistake.
 func TestTheBackOffOfRumorFitsItsCause(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(3, []struct {
 		flags, fault, metric string
 		atMost               float64
 	}{
@@ -77,7 +79,7 @@ func TestTheBackOffOfRumorFitsItsCause(t *testing.T) {
 		{"-n 30 --runs 2 --size 200KB --upload 1MB", "", "traffic", 35},
 		{"-n 30 --runs 2 --size 1MB --upload 100KB", "", "traffic", 80},
 		{"-n 10 --runs 1 --size 10KB --upload 100KB --messages 100", "", "traffic", 60},
-	} {
+	}) {
 		r := reportOf(t, designOf(t, c.flags+" --protocol rumor --param backoff=4", c.fault))
 		assert.Less(t, meansOf(r, c.metric)[0], c.atMost, "%s of %s %s", c.metric, c.flags, c.fault)
 	}
@@ -109,7 +111,7 @@ func TestTextsOnCostsAndDeliveries(t *testing.T) {
 		tooSoon = "runs ended too soon to measure false_suspicions"
 		lan     = "--preset consul-lan -n 30 --metrics false_suspicions "
 	)
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(4, []struct {
 		flags, fault, text string
 		isShown            bool
 	}{
@@ -133,7 +135,7 @@ func TestTextsOnCostsAndDeliveries(t *testing.T) {
 		{"--membership swim", "", "too soon to measure false_positives and member_bandwidth", true},
 		{lan + "--loss 30% --until 5s", "", tooSoon, false},
 		{lan, "pause 3 for 2s", tooSoon, false},
-	} {
+	}) {
 		out := unwrapped(printed(t, reportOf(t, designOf(t, c.flags, c.fault))))
 		assert.Equal(t, c.isShown, strings.Contains(out, c.text), "%q in %s", c.text, out)
 	}

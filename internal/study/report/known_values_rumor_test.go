@@ -3,6 +3,8 @@ package report
 import (
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -10,7 +12,7 @@ import (
 // are from an independent simulation in which a contact takes no time.
 func TestResidueOfRumorsInContinuousTime(t *testing.T) {
 	const pushPull = "--latency 1us --param mode=pushpull "
-	for flags, c := range map[string]struct{ want, margin float64 }{
+	for flags, c := range testenv.SampleByName(4, map[string]struct{ want, margin float64 }{
 		"--param stop=coin --param k=1":                                   {0.203, 0.02},
 		"--param stop=coin --param k=2":                                   {0.060, 0.01},
 		"--param k=2":                                                     {0.047, 0.008},
@@ -18,7 +20,7 @@ func TestResidueOfRumorsInContinuousTime(t *testing.T) {
 		pushPull + "--param stop=coin --param k=1":                        {0.167, 0.02},
 		pushPull + "--param k=1":                                          {0.014, 0.005},
 		pushPull + "--param feedback=false --param stop=coin --param k=2": {0.190, 0.03},
-	} {
+	}) {
 		r := reportOf(t, designOf(t, "full -n 1000 --protocol rumor --runs 10 "+flags))
 		assert.InDelta(t, c.want, meansOf(r, "residue")[0], c.margin, flags)
 	}

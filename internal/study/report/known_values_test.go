@@ -12,11 +12,12 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
 )
 
 func TestKnownValues(t *testing.T) {
 	const lan = "--preset consul-lan -n 30 --latency 1ms "
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SampleByName(4, map[string]struct {
 		flags, fault, metric string
 		want, margin         float64
 	}{
@@ -32,7 +33,7 @@ func TestKnownValues(t *testing.T) {
 			"full -n 5 --preset ethereum --latency 10ms", "corrupt 2", "changed_held", 0, 0},
 		"inv queues nothing for a link that is down": {
 			"full -n 6 --protocol inv", "partition 1 from 0s to 400ms", "coverage", 1.0 / 6, 0},
-	} {
+	}) {
 		r := reportOf(t, designOf(t, c.flags, c.fault))
 		assert.InDelta(t, c.want, meansOf(r, c.metric)[0], c.margin, name)
 	}

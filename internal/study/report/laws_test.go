@@ -20,13 +20,13 @@ import (
 )
 
 // TestLaws checks the laws of doc/reference/simulator.md for each protocol and membership of the catalog, with and
-// without loss. By itself it takes a few of these cases, and TestLongLaws takes the others.
+// without loss. By itself it takes one of these cases, and TestLongLaws takes the others.
 //
 // Each case names its protocol, its topology and its number of runs. A sweep chooses one default of these for all rows,
 // so that the rows can be compared, and its heading names the choice.
 func TestLaws(t *testing.T) {
 	t.Parallel()
-	const quickCases = 3
+	const quickCases = 1
 	cases := drawLawCases()
 	for _, i := range testenv.Cases(t, quickCases, len(cases)) {
 		c := cases[i]

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -49,7 +51,8 @@ func TestAnEndlessSlowFaultGetsItsVerdict(t *testing.T) {
 	assert.Contains(t, unwrapped(printed(t, r)), "The pool declared node 3 dead")
 }
 
-func TestTheBandwidthUnderLossIsThatOfALongRun(t *testing.T) {
+func TestLongTheBandwidthUnderLossIsThatOfALongRun(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const flags = "-n 50 --membership sampling,swim --loss 0,10% --metrics member_bandwidth"
 	usual := reportOf(t, designOf(t, flags))

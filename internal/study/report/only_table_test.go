@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/study/experiment"
+	"gossip/internal/test/testenv"
 )
 
 // runForTable returns the first run of a small experiment, and the text of the report.
@@ -36,11 +37,11 @@ func TestRunsForATableOmitCostlyFigures(t *testing.T) {
 
 func TestOmittedFiguresChangeNoTable(t *testing.T) {
 	for _, protocol := range []string{"pushsum", "learning"} {
-		for _, flags := range []string{
+		for _, flags := range testenv.Sample(13, []string{
 			"", "zones 2", "--bandwidth 1KB", "--upload 1KB", "--compress", "--metrics all", "--metrics messages",
 			"--metrics sent_bytes_max", "--per node", "--per time", "--synchronous --until 5",
 			"--synchronous --until 10", "--synchronous --until 11",
-		} {
+		}) {
 			args := flags + " --protocol " + protocol
 			_, want := runForTable(t, args, false)
 			_, got := runForTable(t, args, true)

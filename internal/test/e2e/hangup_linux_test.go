@@ -22,8 +22,9 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-// TestCallersThatHangUp sends requests as the ancestor's client does: it closes without reading a reply.
-func TestCallersThatHangUp(t *testing.T) {
+// TestLongCallersThatHangUp sends requests as the ancestor's client does: it closes without reading a reply.
+func TestLongCallersThatHangUp(t *testing.T) {
+	testenv.Long(t)
 	testenv.NeedLinux(t, identifiesCallers)
 	t.Parallel()
 	for kernel, start := range kernels() {

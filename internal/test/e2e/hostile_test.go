@@ -133,7 +133,8 @@ func TestLongARealNodeUnderHeavyAttack(t *testing.T) {
 	}, "--max-connections", strconv.Itoa(most/10))
 }
 
-func TestARealNodeUnderAttack(t *testing.T) {
+func TestLongARealNodeUnderAttack(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	attack(t, "binary garbage", func(t *testing.T, addr string) {
 		rng := rand.New(rand.NewPCG(1, 2))

@@ -31,7 +31,7 @@ import (
 // TestHosts breaks the hosts of a network: slices on 127.0.0.1 to 127.0.0.3. slices.txtar has the commands.
 func TestHosts(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]func(*lab){
+	for name, test := range testenv.SampleByName(7, map[string]func(*lab){
 		"a host is silent":       (*lab).hostIsSilent,
 		"a slice is killed":      (*lab).sliceIsKilled,
 		"all slices are killed":  (*lab).allSlicesAreKilled,
@@ -39,7 +39,7 @@ func TestHosts(t *testing.T) {
 		"a slice is named twice": (*lab).sliceIsNamedTwice,
 		"a clock is ahead":       (*lab).clockIsAhead,
 		"callers have no key":    (*lab).callersHaveNoKey,
-	} {
+	}) {
 		sub(t, name, test)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -32,7 +34,8 @@ func TestNodesKeepNoFileOfTheCaller(t *testing.T) {
 	}
 }
 
-func TestNodesEndWithTheirState(t *testing.T) {
+func TestLongNodesEndWithTheirState(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	sub(t, "all but a renamed directory", func(l *lab) {
 		renamed := newLab(l.T)

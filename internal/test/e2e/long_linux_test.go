@@ -10,7 +10,6 @@ import (
 func TestLongFailures(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	t.Run("nothing is lost", TestNothingIsLost)
 	sub(t, "the accepting node is killed", (*lab).acceptingNodeIsKilled)
 	sub(t, "all are killed", (*lab).allAreKilled)
 	t.Run("paths", TestPathsInRealProcesses)

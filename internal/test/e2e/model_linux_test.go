@@ -21,7 +21,7 @@ var sequences = flag.Int("sequences", 8, "number of seeds for TestModel and Test
 // seed chooses the steps, and its low bits choose the topology, --durable, topics and latency.
 func TestModel(t *testing.T) {
 	t.Parallel()
-	for _, seed := range testenv.Cases(t, 2, *sequences) {
+	for _, seed := range testenv.Cases(t, 1, *sequences) {
 		sub(t, fmt.Sprint("seed=", seed), func(l *lab) {
 			m := startModel(l, seed)
 			for range 25 {

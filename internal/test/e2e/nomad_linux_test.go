@@ -15,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
@@ -24,14 +26,14 @@ var update = flag.Bool("update", false, "rewrite the golden job and the output t
 
 func TestNomad(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]func(*lab){
+	for name, test := range testenv.SampleByName(6, map[string]func(*lab){
 		"the job is printed":    (*lab).jobIsPrinted,
 		"the job runs":          (*lab).jobRuns,
 		"the job is refused":    (*lab).jobIsRefused,
 		"the command is killed": (*lab).commandIsKilledOnNomad,
 		"the token is too weak": (*lab).tokenIsTooWeak,
 		"the key is left":       (*lab).keyIsLeft,
-	} {
+	}) {
 		sub(t, name, test)
 	}
 }

@@ -89,7 +89,7 @@ func TestWhichProgramNodesRun(t *testing.T) {
 		const write = `printf '#!/bin/sh\n%s\n' "$1" >"$0" && chmod +x "$0"`
 		require.NoError(l, exec.Command("sh", "-c", write, path, body).Run())
 	}
-	for name, change := range map[string]func(l *lab, lean string) (isUsed bool){
+	for name, change := range testenv.SampleByName(4, map[string]func(l *lab, lean string) (isUsed bool){
 		"the same build": func(*lab, string) bool { return true },
 		"gossip behind a symbolic link": func(l *lab, _ string) bool {
 			link := filepath.Join(l.TempDir(), "gossip")
@@ -118,7 +118,7 @@ func TestWhichProgramNodesRun(t *testing.T) {
 			require.NoError(l, os.Chtimes(lean, time.Time{}, time.Now().Add(-time.Hour)))
 			return version.IdentifiesSource(build(l))
 		},
-	} {
+	}) {
 		sub(t, name, func(l *lab) {
 			l.program = copyOfProgram(l.T, handover.NodeProgram)
 			want := "gossip"

@@ -15,9 +15,10 @@ import (
 	"gossip/topology"
 )
 
-// TestASmallOutboxLosesNothing suspends a node until the outboxes of its peers are full and they drop packets
+// TestLongASmallOutboxLosesNothing suspends a node until the outboxes of its peers are full and they drop packets
 // for it.
-func TestASmallOutboxLosesNothing(t *testing.T) {
+func TestLongASmallOutboxLosesNothing(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, row := range reliableProtocols() {
 		if row.Name != "flood" && row.Name != "dedup" {
@@ -104,8 +105,9 @@ func TestLongARestartedNodeGetsALongHistory(t *testing.T) {
 	books.settle(t, network)
 }
 
-// TestAFastClientWaitsForASlowNetwork publishes at a node whose peers run only half of the time.
-func TestAFastClientWaitsForASlowNetwork(t *testing.T) {
+// TestLongAFastClientWaitsForASlowNetwork publishes at a node whose peers run only half of the time.
+func TestLongAFastClientWaitsForASlowNetwork(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	network := startReal(t, topology.Spec{Kind: "circular", N: 4}, "--protocol", "dedup",
 		"--outbox-limit", "256KiB")

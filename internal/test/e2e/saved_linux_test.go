@@ -19,7 +19,7 @@ import (
 // TestSavedLists checks that durable nodes keep what clients have changed. TestModel mixes this with other steps.
 func TestSavedLists(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]func(*lab){
+	for name, test := range testenv.SampleByName(5, map[string]func(*lab){
 		"all get SIGTERM":            func(l *lab) { l.allGetSignal(unix.SIGTERM) },
 		"all get SIGKILL":            func(l *lab) { l.allGetSignal(unix.SIGKILL) },
 		"one is killed":              (*lab).changedNodeIsKilled,
@@ -29,7 +29,7 @@ func TestSavedLists(t *testing.T) {
 		"a file is damaged":          (*lab).savedFileIsDamaged,
 		"a file is of an old run":    (*lab).savedFileIsOutdated,
 		"the file cannot be written": (*lab).savedFileCannotBeWritten,
-	} {
+	}) {
 		sub(t, name, test)
 	}
 }

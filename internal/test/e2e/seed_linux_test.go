@@ -37,7 +37,8 @@ func (l *lab) lossyArrivals() (numbers []int) {
 	return numbers
 }
 
-func TestTheSeedDeterminesTheLossesButNotTheToken(t *testing.T) {
+func TestLongTheSeedDeterminesTheLossesButNotTheToken(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	start := func(flags string) *lab {
 		l := newLab(t)

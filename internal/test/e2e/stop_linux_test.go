@@ -15,7 +15,7 @@ import (
 // Each case changes a durable network, and leaves the files of its nodes in another condition.
 func TestAnOrderlyStopKeepsWhatTheNodesReport(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*lab){
+	for name, change := range testenv.SampleByName(4, map[string]func(*lab){
 		"the files are current": (*lab).changeEverything,
 		"the files are missing": func(l *lab) {
 			l.changeEverything()
@@ -30,7 +30,7 @@ func TestAnOrderlyStopKeepsWhatTheNodesReport(t *testing.T) {
 			l.changeAsClient()
 			l.forSavedFiles(func(path string) error { return os.RemoveAll(path + ".new") })
 		},
-	} {
+	}) {
 		sub(t, name, func(l *lab) {
 			l.start(ringToChange)
 			change(l)

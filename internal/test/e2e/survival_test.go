@@ -199,12 +199,12 @@ func (o *ordeal) join(t *testing.T) {
 	o.reach(t, report.Node.ID, 0)
 }
 
-// TestNothingIsLost disturbs a network under load, for each protocol that guarantees delivery. Afterwards
+// TestLongNothingIsLost disturbs a network under load, for each protocol that guarantees delivery. Afterwards
 // every node has every accepted message.
-func TestNothingIsLost(t *testing.T) {
+func TestLongNothingIsLost(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
-	for _, i := range testenv.Cases(t, 1, len(reliableProtocols())) {
-		row := reliableProtocols()[i]
+	for _, row := range reliableProtocols() {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel() // much of it is waiting
 			o := begin(t, traffic{every: 20 * time.Millisecond, size: 64}, speaking(row)...)

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/protocol/aggregate"
 	"gossip/internal/plugin/protocol/epidemic"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -186,7 +187,8 @@ func (forgetful) Receive(gossip.MemberEnv, gossip.NodeID, *gossip.Packet) {}
 
 func (f forgetful) LinkFailed(gossip.MemberEnv, gossip.NodeID) { f.PeerList = nil }
 
-func TestDefectiveMembershipsAreRejected(t *testing.T) {
+func TestLongDefectiveMembershipsAreRejected(t *testing.T) {
+	testenv.Long(t)
 	failures := func(row gossip.MembershipInfo, checkName string) string {
 		return failuresOf(t, membershipSuite(row, epidemic.AntiEntropy, nil), checkName)
 	}

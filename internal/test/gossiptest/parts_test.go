@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/study/scenario"
 	"gossip/internal/test/partstest"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -125,7 +126,8 @@ func TestMistakesWithPartsAreNoticed(t *testing.T) {
 }
 
 // A protocol with cycles may keep sending control packets, but no parts.
-func TestPartsThatAreCutForEverAreNoticed(t *testing.T) {
+func TestLongPartsThatAreCutForEverAreNoticed(t *testing.T) {
+	testenv.Long(t)
 	answer := func(_ *collector, e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 		i, _ := e.Deliver(p.Part)
 		if p.Part.Index() == 0 && from+e.ID() == 3 { // only between nodes 1 and 2, which keeps the test short

@@ -1,5 +1,5 @@
 // Package testenv has what the tests of several packages share: the built programs, waiting for a condition,
-// reserved ports, and the marker for long tests. Only tests import it.
+// reserved ports, samples of cases, and the marker for long tests. Only tests import it.
 //
 //	func TestMain(m *testing.M) { os.Exit(testenv.Run(m)) }
 //

@@ -1,7 +1,6 @@
 package testenv
 
 import (
-	"flag"
 	"strings"
 	"testing"
 )
@@ -14,8 +13,7 @@ func Long(t testing.TB) {
 		t.Fatalf("no make target would run %s: the name of a long test must begin with TestLong", t.Name())
 	}
 
-	isSelected := flag.Lookup("test.run").Value.String() != ""
-	if !isSelected || testing.Short() {
+	if !IsSelected() || testing.Short() {
 		t.Skip("a long test: select it with -run and without -short, or use make test-long")
 	}
 }

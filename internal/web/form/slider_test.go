@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -21,7 +23,7 @@ func labelsOf(c Control) string {
 }
 
 func TestTheCurrentValueHasItsPlaceOnASlider(t *testing.T) {
-	for _, test := range []struct{ query, control, labels string }{
+	for _, test := range testenv.Sample(5, []struct{ query, control, labels string }{
 		{"", "latency", "| 1–4 ms | 2–10 ms | [5–20 ms] | 5–100 ms | 50–200 ms | 100–400 ms |"},
 		{"latency=1ms", "latency", "| [1 ms] | 1–4 ms | 2–10 ms |"},
 		{"latency=0", "latency", "| [0 ms] | 1–4 ms |"},
@@ -55,7 +57,7 @@ func TestTheCurrentValueHasItsPlaceOnASlider(t *testing.T) {
 		{"protocol=flood&relays=02", "relays", "| 1 | [2] | 3 | 4 |"},
 		{"protocol=rumor&param=fanout=9", "param.fanout", "| 8 peers | [9 peers] | 10 peers |"},
 		{"protocol=rumor&param=interval=0.07s", "param.interval", "| 50 ms | [70 ms] | 100 ms |"},
-	} {
+	}) {
 		t.Run(test.control+" with "+test.query, func(t *testing.T) {
 			settings := parse(t, test.query)
 			slider := controlOf(t, settings, test.control)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/test/testenv"
 	"gossip/internal/web/form"
 	"gossip/internal/web/recording"
 )
@@ -27,7 +28,7 @@ func readLessons(t testing.TB, own *File) []Lesson {
 // students see and in the mean of 20, the others in neither, and the figures in the text must be those of the
 // run.
 func TestLessonsTellTheTruth(t *testing.T) {
-	for _, lesson := range readLessons(t, nil) {
+	for _, lesson := range testenv.Sample(6, readLessons(t, nil)) {
 		t.Run(lesson.Title, func(t *testing.T) {
 			t.Parallel()
 			for _, step := range lesson.allSteps() {
@@ -74,8 +75,9 @@ func TestLessonsLookAtTheDifference(t *testing.T) {
 	}
 }
 
-// TestSolutionsAreTheBest compares the solution of each task with all choices that differ from it in one node.
-func TestSolutionsAreTheBest(t *testing.T) {
+// TestLongSolutionsAreTheBest compares the solution of each task with all choices that differ from it in one node.
+func TestLongSolutionsAreTheBest(t *testing.T) {
+	testenv.Long(t)
 	for _, lesson := range readLessons(t, nil) {
 		for _, step := range lesson.allSteps() {
 			if !step.hasTask() {

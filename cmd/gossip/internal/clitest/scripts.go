@@ -19,7 +19,8 @@ import (
 // the end.
 func RunScripts(t *testing.T) { runScripts(t, filepath.Join("testdata", "script")) }
 
-// RunLongScripts runs the scripts in testdata/script/long, which take seconds of processor time.
+// RunLongScripts runs the scripts in testdata/script/long: those that take seconds of processor time, and those about
+// special cases of a command that another script runs.
 func RunLongScripts(t *testing.T) {
 	testenv.Long(t)
 	runScripts(t, filepath.Join("testdata", "script", "long"))

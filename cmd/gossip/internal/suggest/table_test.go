@@ -35,7 +35,8 @@ func readHelp(t *testing.T, command ...string) (h help) {
 }
 
 // A row with a mistake would never be suggested, and nobody would notice.
-func TestRowsMeanCommandsAndFlagsThatExist(t *testing.T) {
+func TestLongRowsMeanCommandsAndFlagsThatExist(t *testing.T) {
+	testenv.Long(t)
 	flags := map[string][]string{anyCommand: {"help"}, "help": nil}
 	for _, command := range readHelp(t).Commands {
 		flags[command.Name] = nil

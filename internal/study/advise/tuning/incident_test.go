@@ -17,6 +17,7 @@ import (
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/incident"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
 )
 
 // advised returns the advice for a question, and its text with single spaces. The text must fit one screen.
@@ -47,7 +48,8 @@ func TestAnIdleFaultOfAnIncidentGetsANote(t *testing.T) {
 	assert.Contains(t, out, "The pool declared no live member dead. Recommended: change nothing.")
 }
 
-func TestStallsGetTheLeastSettingThatOutlastsThemWithAMargin(t *testing.T) {
+func TestLongStallsGetTheLeastSettingThatOutlastsThemWithAMargin(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 10, Faults: []string{"pause 7 for 12s"}})
 	require.NoError(t, a.Err())
@@ -60,7 +62,8 @@ func TestStallsGetTheLeastSettingThatOutlastsThemWithAMargin(t *testing.T) {
 	assert.Equal(t, 15_000.0, a.Recommended.Check.Stall.LongestMS)
 }
 
-func TestALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
+func TestLongALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	var verdicts []string
 	for _, cut := range []string{"cut 5 <-> rest for 2m", "cut 1..4 <-> 5 for 2m"} {
@@ -105,7 +108,8 @@ func TestBriefDeathsAreReportedAndBlameNobody(t *testing.T) {
 	assert.Equal(t, []string{"Recommended: change nothing."}, a.conclusion())
 }
 
-func TestTheLongestStallAndOutageHaveOneCriterion(t *testing.T) {
+func TestLongTheLongestStallAndOutageHaveOneCriterion(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const pair = "longest stall without a pool death 25s longest outage without a pool death 17s"
 	q := Question{Nodes: 7, Preset: preset(t, "loki")}
@@ -132,7 +136,8 @@ func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
 	assert.Empty(t, r.culprits(outcome, believers))
 }
 
-func TestASplitOfLokiGetsRejoinInterval(t *testing.T) {
+func TestLongASplitOfLokiGetsRejoinInterval(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 7, Preset: preset(t, "loki"), Faults: []string{"cut 1..3 <-> rest for 7m"}})
 	assert.Contains(t, out, "The pool stays split after the faults. "+
@@ -147,7 +152,8 @@ func TestASplitOfLokiGetsRejoinInterval(t *testing.T) {
 	assert.Zero(t, a.Closest.Incident.Outcome.StillDead)
 }
 
-func TestOnlySettingsOfTheSystemAreChanged(t *testing.T) {
+func TestLongOnlySettingsOfTheSystemAreChanged(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for name, want := range map[string][]string{
 		"consul-lan": {"probe_interval", "probe_timeout", "suspicion_mult", "retransmit_mult", "gossip_interval"},
@@ -191,7 +197,8 @@ func TestAdviceSaysIfItsRunsAreTooFew(t *testing.T) {
 	assert.Contains(t, doubts(6, 6), "only 6 runs; to confirm it, raise --runs")
 }
 
-func TestAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
+func TestLongAPauseGoalSaysThatOutagesMustBeShorter(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 10, Goals: Goals{Pause: 30 * time.Second}})
 	check := a.Recommended.Check
@@ -237,7 +244,8 @@ func TestAProtocolThatEndsItsRunsIsLeftOut(t *testing.T) {
 	assert.Len(t, notes, 1)
 }
 
-func TestAPauseInASmallPoolGetsABearableDetectionTime(t *testing.T) {
+func TestLongAPauseInASmallPoolGetsABearableDetectionTime(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	a, err := ask(t.Context(), Question{Nodes: 8, Goals: Goals{Pause: 20 * time.Second}}, Options{Theory: true})
 	require.NoError(t, err)

@@ -34,7 +34,8 @@ func TestTheLibraryGetsNoBlockOfConsul(t *testing.T) {
 	assert.NotContains(t, strings.Join(a.Warnings, " "), "Consul")
 }
 
-func TestTheBlockForTheWANIsNotForNomad(t *testing.T) {
+func TestLongTheBlockForTheWANIsNotForNomad(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const caveat = "The block is only for Consul; Nomad has none of these settings."
 	assert.Contains(t, fasterDetection(t, "consul-wan", "gossip_nodes=4").Warnings, caveat)

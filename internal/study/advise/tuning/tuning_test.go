@@ -81,7 +81,7 @@ func TestFormulasByHand(t *testing.T) {
 func TestRecommendations(t *testing.T) {
 	t.Parallel()
 	const s = time.Second
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SampleByName(7, map[string]struct {
 		q    Question
 		want string
 	}{
@@ -93,7 +93,7 @@ func TestRecommendations(t *testing.T) {
 		"slow links": {Question{Network: paramsOf("latency=300ms"), Goals: Goals{Detect: 60 * s}},
 			"interval=2s timeout=790ms"},
 		"own settings": {Question{Params: paramsOf("SuspicionMult=8"), Goals: Goals{Detect: 16 * s}}, "suspicion=5"},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c.q.Nodes = 300
@@ -169,7 +169,8 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-func TestSearchMovesOnAfterAFailedCheck(t *testing.T) {
+func TestLongSearchMovesOnAfterAFailedCheck(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	n := networkOf(t, Question{Nodes: 300})
 	a := Advice{Goals: Targets{DetectMS: 11_000}}

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -16,14 +18,14 @@ func TestAdviceForLokiHasTheCaveatsOfTheModel(t *testing.T) {
 		ofLoss  = overTCP + "these results of packet loss do not carry over to them."
 		ofUDP   = overTCP + "a cut on udp cannot affect them, and these results do not apply."
 	)
-	for name, c := range map[string]struct {
+	for name, c := range testenv.SampleByName(3, map[string]struct {
 		question Question
 		caveat   string
 	}{
 		"loss":        {Question{Loss: 0.01}, ofLoss},
 		"partial cut": {Question{Faults: []string{"cut 1 <-> rest by 50% for 10s"}}, ofLoss},
 		"cut on udp":  {Question{Faults: []string{"cut 1 <-> rest on udp for 10s"}}, ofUDP},
-	} {
+	}) {
 		c.question.Nodes = 4
 		c.question.Preset = preset(t, "loki")
 		a, out := advised(t, c.question)

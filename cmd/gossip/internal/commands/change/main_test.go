@@ -10,3 +10,5 @@ import (
 func TestMain(m *testing.M) { clitest.Main(m, func() { cli.Main() }) }
 
 func TestScripts(t *testing.T) { clitest.RunScripts(t) }
+
+func TestLongScripts(t *testing.T) { clitest.RunLongScripts(t) }

@@ -53,7 +53,7 @@ func TestPrintedFaultsAreAccepted(t *testing.T) {
 	gossip("start-network full -n 6 --zone-sizes 3,3 --protocol push-sum --latency 1ms --seed 1 --ports-origin " +
 		strconv.Itoa(testenv.ReservePorts(t)))
 	defer gossip("stop-network")
-	for _, phrase := range phrases {
+	for _, phrase := range testenv.Sample(8, phrases) {
 		printed := inject(phrase)
 		gossip("heal all")
 		assert.Equal(t, printed, inject(printed))

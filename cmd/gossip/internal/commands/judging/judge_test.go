@@ -25,7 +25,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "node.sh")
 	require.NoError(t, os.WriteFile(program, []byte("exit 1\n"), 0o600))
-	for _, tt := range []struct{ args, fault, want string }{
+	for _, tt := range testenv.Sample(8, []struct{ args, fault, want string }{
 		{"python3 node.py", "", "needs a PROGRAM after --"},
 		{"grid --", "", "needs a PROGRAM after --"},
 		{"random 3 sh -- sh", "", `unexpected argument "sh"`},
@@ -89,7 +89,7 @@ func TestJudgeRefusesBadInput(t *testing.T) {
 		{"-- sh", "crash all", "no live node"},
 		{"-- sh", "partition 50% from 20s", "would have no effect"},
 		{"-- sh", "pause 1 for 1000h", "lasts longer than"},
-	} {
+	}) {
 		args := append([]string{"judge"}, strings.Fields(tt.args)...)
 		if tt.fault != "" {
 			args = append([]string{"judge", "--fault", tt.fault}, args[1:]...)

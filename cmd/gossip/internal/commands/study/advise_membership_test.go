@@ -17,7 +17,7 @@ import (
 func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 	t.Parallel()
 	const swim = "--membership swim "
-	for line, want := range map[string]string{
+	for line, want := range testenv.SampleByName(5, map[string]string{
 		"--detect 5s":                     "hint: gossip advise --detect 5s --membership swim",
 		"--latency 5ms":                   "--latency applies only to advice on failure detection",
 		"--membership static --pause 5s":  "membership static detects no failures",
@@ -39,7 +39,7 @@ func TestMembershipAdviceRefusesBadInput(t *testing.T) {
 		swim + "--rtt-matrix missing.csv": "--rtt-matrix: open missing.csv",
 
 		swim + "--param suspicion=3 --param suspicion_mult=4": "sets swim_suspicion twice",
-	} {
+	}) {
 		code, stdout, stderr := clitest.Execute(t, strings.Fields("advise "+line)...)
 		assert.Equal(t, exit.Usage, code, line)
 		assert.Empty(t, stdout, line)

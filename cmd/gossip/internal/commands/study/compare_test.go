@@ -24,7 +24,7 @@ import (
 // TestTheTwoDriversAgree compares networks of real processes with the simulator.
 func TestTheTwoDriversAgree(t *testing.T) {
 	t.Parallel()
-	for name, args := range map[string][]string{
+	for name, args := range testenv.SampleByName(4, map[string][]string{
 		"flood":             {"random", "3", "-n", "12"},
 		"flood, a line":     {"line", "-n", "8"},
 		"flood, weak nodes": {"powerlaw", "2", "-n", "12"},
@@ -41,7 +41,7 @@ func TestTheTwoDriversAgree(t *testing.T) {
 			"--param", "interval=10ms"},
 		"pushsum": {"random", "4", "-n", "10", "--protocol", "pushsum",
 			"--param", "interval=10ms"},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel() // much of it is waiting
 

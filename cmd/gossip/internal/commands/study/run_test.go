@@ -62,7 +62,7 @@ func realMetrics(t *testing.T, words ...string) map[string]float64 {
 // processes. The nodes form a line, and a message comes from node 1.
 func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(8, []struct {
 		fault    string // none: the simulator has the same result without it
 		coverage float64
 		after    float64 // seconds that the last delivery takes at least
@@ -80,7 +80,7 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 		{"pause 4", 0.5, 0.1},
 		{"pause 4 at 0s for 1s", 1, 1},
 		{"reset 4 at 1s", 1, 0.25},
-	} {
+	}) {
 		t.Run(c.fault, func(t *testing.T) {
 			t.Parallel() // it is mostly waiting
 			file := filepath.Join(t.TempDir(), "scenario.toml")

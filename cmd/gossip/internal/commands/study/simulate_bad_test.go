@@ -11,11 +11,12 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/internal/test/testenv"
 )
 
 func TestBadScenarios(t *testing.T) {
 	t.Parallel()
-	for _, tt := range []struct {
+	for _, tt := range testenv.Sample(5, []struct {
 		name, text, error, hint string
 	}{
 		{"unknown key", "seed = 1\n\nnum_nodes = 3\n",
@@ -55,7 +56,7 @@ func TestBadScenarios(t *testing.T) {
 		{"slow in rounds", "synchronous = true\nfault = \"slow 3 by 2\"\n",
 			`cannot be used with --synchronous`, "omit the fault or --synchronous"},
 		{"fault in vain", "fault = \"crash 5000 at 1s\"\n", "5000", ""},
-	} {
+	}) {
 		t.Run(tt.name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "s.toml")
 			require.NoError(t, os.WriteFile(path, []byte(tt.text), 0o600))

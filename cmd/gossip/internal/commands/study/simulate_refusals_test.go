@@ -12,16 +12,21 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/commands/everyday"
 	"gossip/cmd/gossip/internal/netspec"
+	"gossip/internal/test/testenv"
 )
 
 func TestEveryFlagOfSimulateIsTakenOrRefusedWithAReason(t *testing.T) {
 	c := clitest.NewCommand()
 	others := []*cobra.Command{NewRun(c), NewCompare(c), everyday.NewStartNetwork(c), NewAdvise(c)}
 
+	var flags []*pflag.Flag
 	NewSimulate(c).Flags().VisitAll(func(f *pflag.Flag) {
-		if f.Name == "output" { // the other commands inherit it
-			return
+		if f.Name != "output" { // the other commands inherit it
+			flags = append(flags, f)
 		}
+	})
+
+	for _, f := range testenv.Sample(12, flags) {
 		row, exists := netspec.SimulateRow(f.Name)
 		assert.True(t, exists || f.Name == "scenario", "--%s has no row", f.Name)
 
@@ -36,11 +41,11 @@ func TestEveryFlagOfSimulateIsTakenOrRefusedWithAReason(t *testing.T) {
 			assert.Equal(t, 2, code, "%s --%s", cmd.Name(), f.Name)
 			assert.Contains(t, stderr, "gossip "+cmd.Name()+" does not support --"+f.Name+", because ")
 		}
-	})
+	}
 }
 
 func TestRefusalsGiveTheirReason(t *testing.T) {
-	for line, want := range map[string]string{
+	for line, want := range testenv.SampleByName(5, map[string]string{
 		"simulate --until 1s,5s":                 "share their time limit",
 		"simulate --runs 1,2":                    "takes one value",
 		"run --seed 1..3":                        "takes one value",
@@ -56,7 +61,7 @@ func TestRefusalsGiveTheirReason(t *testing.T) {
 		"advise --fault crash --reliability 99%": "cannot be used with --fault",
 		"advise circular":                        "hold only for these",
 		"advise full --topology random":          "contradicts --topology random",
-	} {
+	}) {
 		code, _, stderr := clitest.Execute(t, strings.Fields(line+" -o json")...)
 		assert.Equal(t, 2, code, line)
 		assert.Contains(t, stderr, want, line)

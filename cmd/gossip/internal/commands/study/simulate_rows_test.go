@@ -9,12 +9,13 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/internal/test/testenv"
 )
 
 func TestRowsMergeAndRepeat(t *testing.T) {
 	t.Chdir(t.TempDir())
 	clitest.WriteFiles(t, map[string]string{"net.csv": "from,to\nNew York,Paris\nParis,Rome\n"})
-	for _, flags := range []string{
+	for _, flags := range testenv.Sample(7, []string{
 		"-n 10,20 --per time",
 		"-n 10 --protocol pushsum --synchronous --per time --metric estimate_sd",
 		"-n 20 --protocol rumor --param k=1,2 --per node",
@@ -22,7 +23,7 @@ func TestRowsMergeAndRepeat(t *testing.T) {
 		"-n 10 --messages 3 --per message --against rmr",
 		"-n 10 --per run --metric t_95",
 		"-n 10,20 --metric t_95 --against sent_bytes",
-	} {
+	}) {
 		sweep := flags + " --runs 3 --seed 1"
 		parts := makeParts(t, sweep, 2)
 		for _, format := range []string{"text", "csv", "json", "markdown", "latex"} {

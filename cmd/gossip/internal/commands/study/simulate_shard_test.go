@@ -51,7 +51,7 @@ func TestMergedShardsAreTheWhole(t *testing.T) {
 		"sweep.toml": "topology = 'random 4'\nnum-nodes = [20, 30]\nprotocol = 'rumor'\nseed = 3\n" +
 			"runs = 2\nevery-run = true\n[params]\nk = '1..2'\n",
 	}
-	for name, tt := range map[string]struct {
+	for name, tt := range testenv.SampleByName(10, map[string]struct {
 		sweep  string
 		shards int
 	}{
@@ -67,7 +67,7 @@ func TestMergedShardsAreTheWhole(t *testing.T) {
 			"--runs 2 --seed 1", 4},
 		"files":    {"file graph.txt --protocol pushsum --values values.txt --error 0.1,0.01 --seed 1", 3},
 		"scenario": {"--scenario sweep.toml --param fanout=1,2", 5},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			clitest.WriteFiles(t, inputs)
@@ -156,7 +156,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"edited": strings.Replace(a, `"living":3`, `"living":2`, 1),
 		"x.toml": "shard = '1/2'", "y.toml": "merge = true",
 	})
-	for line, want := range map[string]string{
+	for line, want := range testenv.SampleByName(5, map[string]string{
 		"--seed 1 --shard 0/4":                    "I from 1 to N",
 		"--seed 1 --shard 5/4":                    "I from 1 to N",
 		"--seed 1 --shard x":                      "I from 1 to N",
@@ -190,7 +190,7 @@ func TestBadShardsAndParts(t *testing.T) {
 		"--merge a b --shard 1/2":                 "cannot be used together",
 		"--merge a b --title x":                   "--title requires --plot",
 		"--merge a b --metrics coverage":          "does not apply",
-	} {
+	}) {
 		code, stdout, stderr := clitest.Execute(t, slices.Insert(strings.Fields(line), 0, "simulate")...)
 		assert.Equal(t, exit.Usage, code, line)
 		assert.Empty(t, stdout, line)

@@ -24,12 +24,13 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
+	"gossip/internal/test/testenv"
 )
 
 // All columns of a table have different names, whatever flags are given.
 func TestColumnsOfCSV(t *testing.T) {
 	t.Parallel()
-	for _, row := range catalog.Protocols() {
+	for _, row := range testenv.Sample(5, catalog.Protocols()) {
 		line := []string{"simulate", "-n", "2", "--protocol", row.Name, "--synchronous", "--loss", "0.1",
 			"--duplicate", "0.1", "--until", "1",
 			"--runs", "1", "--seed", "1", "-o", "csv"}

@@ -10,6 +10,7 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/internal/test/testenv"
 )
 
 // simulatedMean returns the mean of a metric in a simulation with one point.
@@ -26,7 +27,8 @@ func simulatedMean(t *testing.T, metric, flags string, faults ...string) float64
 }
 
 // The first target is the mean of 200 graphs from barabasi_albert_graph of NetworkX 3.6.1.
-func TestTrianglesWeakenAGraphUnderAttack(t *testing.T) {
+func TestLongTrianglesWeakenAGraphUnderAttack(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const attack = "crash 10% hubs"
 	assert.InDelta(t, 0.656, simulatedMean(t, "largest_component", "barabasi-albert 2 -n 2000", attack), 0.025)
@@ -34,7 +36,8 @@ func TestTrianglesWeakenAGraphUnderAttack(t *testing.T) {
 }
 
 // The targets come from our own independent simulation. The tolerances are three standard errors.
-func TestProbabilisticCoverageOfAGrid(t *testing.T) {
+func TestLongProbabilisticCoverageOfAGrid(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const flags = "grid 50 -n 1000 --from 451 --protocol probabilistic --param p=0.72 --runs 1000"
 	for _, model := range []string{"", " --synchronous"} {
