@@ -168,7 +168,7 @@ func TestWriteRefuses(t *testing.T) {
 }
 
 // Write reports a full disk, and stops early.
-func TestWriteFails(t *testing.T) {
+func TestWriteReportsAFullDisk(t *testing.T) {
 	for _, format := range testenv.Sample(4, allFormats()) {
 		assert.ErrorIs(t, Write(fullDisk{}, gridShape(t, 100, 100), format, WriteOptions{}),
 			os.ErrClosed, format)

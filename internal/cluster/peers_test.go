@@ -183,7 +183,7 @@ func TestKilledChangeIsCompleted(t *testing.T) {
 
 // A node that was stalled while its peers changed is informed by the next change, even if that concerns
 // other nodes.
-func TestWhoMissedAChangeIsTold(t *testing.T) {
+func TestANodeThatMissedAChangeGetsItLater(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
 	ctx := within(t, patience)
@@ -258,7 +258,7 @@ func TestNothingToDisconnectFromADeadNode(t *testing.T) {
 }
 
 // A new topology can leave a node without peers. This node must be informed, too.
-func TestWhoMayExistAloneIsTold(t *testing.T) {
+func TestANodeThatLosesAllPeersInAKilledChangeIsInformed(t *testing.T) {
 	t.Parallel()
 	lab := newLab(t)
 	network := lab.start(t, 4)

@@ -112,8 +112,8 @@ func TestCausesOfWrongCounters(t *testing.T) {
 	}
 }
 
-// TestNoInnocentMessageIsQuoted has counters whose messages are all right, and that miscalculate each result.
-func TestNoInnocentMessageIsQuoted(t *testing.T) {
+// TestACorrectMessageIsNotQuotedAsACause has counters whose messages are all right, and that miscalculate each result.
+func TestACorrectMessageIsNotQuotedAsACause(t *testing.T) {
 	t.Parallel()
 	inService := stored{service: "seq-kv"}.program()
 	inService.read = func(n *counterNode, done func(int64)) {

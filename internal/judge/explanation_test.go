@@ -80,8 +80,8 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 	}
 }
 
-// TestReasons has one value, which node 2 of a line of 4 gets from its client at 0s.
-func TestReasons(t *testing.T) {
+// TestEachMissingValueGetsItsReason has one value, which node 2 of a line of 4 gets from its client at 0s.
+func TestEachMissingValueGetsItsReason(t *testing.T) {
 	t.Parallel()
 	const neverSent = "^never sent: no node that it exchanges messages with has the value$"
 	const isolated = "^never sent: n1 had it, but no node sent any message here$"
@@ -205,7 +205,7 @@ func seedWithOrigin(t *testing.T, cfg *Config, node int) uint64 {
 	}
 }
 
-func TestChosenValue(t *testing.T) {
+func TestTheChosenValueIsShownWithItsArrivals(t *testing.T) {
 	t.Parallel()
 	r := (&trial{behaviors: with(floods), nodes: 4, kind: "line", change: func(c *Config) {
 		c.Value, c.Spec.Seed = new(int64(1_000_000)), seedWithOrigin(t, c, 1)

@@ -29,7 +29,7 @@ const quickSeeds = 1
 
 func TestLongStorms(t *testing.T) {
 	testenv.Long(t)
-	t.Run("coverage", TestStormsThenCoverage)
+	t.Run("coverage", TestReliableProtocolsReachAllNodesAfterStorms)
 	t.Run("mass", TestMassIsConserved)
 	t.Run("memberships", TestStormsOverMemberships)
 	t.Run("state", TestStateAfterStorms)
@@ -92,10 +92,10 @@ func randomFaults(rng *rand.Rand, n int) fault.Timeline {
 	return plan
 }
 
-// TestStormsThenCoverage: nodes crash and restart empty, the network splits and heals, packets get lost in
+// Nodes crash and restart empty, the network splits and heals, packets get lost in
 // one direction, links break. After that, every protocol that guarantees delivery brings all messages that
 // any node still has to all nodes.
-func TestStormsThenCoverage(t *testing.T) {
+func TestReliableProtocolsReachAllNodesAfterStorms(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		if !info.SpreadsMessages() {
 			continue
@@ -194,8 +194,7 @@ func TestMassIsConserved(t *testing.T) {
 	}
 }
 
-// TestAnEmptiedNetwork: for some time no node is alive.
-func TestAnEmptiedNetwork(t *testing.T) {
+func TestARunGoesOnAfterAllNodesWereDown(t *testing.T) {
 	all := []int{1, 2, 3, 4}
 	for _, info := range catalog.Protocols() {
 		cfg := runspec.Config{
@@ -218,9 +217,9 @@ func TestAnEmptiedNetwork(t *testing.T) {
 	}
 }
 
-// TestWhoCannotBeReached: rumor mongers that stop after hearing a message often enough may miss a node, and
+// Rumor mongers that stop after hearing a message often enough may miss a node, and
 // a split network cannot be covered. Both runs end, and say so.
-func TestWhoCannotBeReached(t *testing.T) {
+func TestARunThatMissesNodesEndsAsStuck(t *testing.T) {
 	stuck := 0
 	for seed := range uint64(40) {
 		r := run(t, runspec.Config{
@@ -266,9 +265,9 @@ func (s *stillness) Observe(r trace.Record) {
 	}
 }
 
-// TestAPausedNodeStandsStill, and afterwards it learns what it missed: links that went down and up, nodes
+// After its pause, a node learns what it missed: links that went down and up, nodes
 // that began again, and messages from clients.
-func TestAPausedNodeStandsStill(t *testing.T) {
+func TestAPausedNodeDoesNothingAndCatchesUpLater(t *testing.T) {
 	for _, info := range catalog.Protocols() {
 		for _, synchronous := range []bool{false, true} {
 			cfg := runspec.Config{
@@ -322,8 +321,8 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 	}
 }
 
-// TestAPauseWithoutAnEnd does not keep a run from ending. The paused node lives, so not all are covered.
-func TestAPauseWithoutAnEnd(t *testing.T) {
+// The paused node lives, so not all are covered.
+func TestARunEndsAlthoughANodeStaysPaused(t *testing.T) {
 	for _, info := range testenv.Sample(4, catalog.Protocols()) {
 		for _, kind := range []string{topology.Full, topology.Random} {
 			for _, synchronous := range []bool{false, true} {
@@ -360,8 +359,8 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 	assert.Equal(t, trace.Covered, run(t, cfg).End)
 }
 
-// TestMassThatIsMissing: mass that a crash took cannot come back, so the estimates settle at another value.
-func TestMassThatIsMissing(t *testing.T) {
+// Mass that a crash took cannot come back, so the estimates settle at another value.
+func TestEstimatesSettleAfterACrashHasTakenMass(t *testing.T) {
 	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, 16, 1), Protocol: newProtocol(t, "averaging"), Error: 1e-6,
 		Faults: fault.Timeline{{At: 50 * ms, Kind: fault.Down, Nodes: []int{16}}},

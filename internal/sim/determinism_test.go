@@ -148,8 +148,8 @@ func TestLinksKeepTheOrder(t *testing.T) {
 	}
 }
 
-// TestWhatWaitsKeepsItsOrder: a pause ends at the very time at which more packets arrive.
-func TestWhatWaitsKeepsItsOrder(t *testing.T) {
+// A pause ends at the very time at which more packets arrive.
+func TestPacketsForAPausedNodeKeepTheirOrder(t *testing.T) {
 	o := &order{t: t, sent: map[[2]gossip.NodeID][]*gossip.Path{}}
 	cfg := runspec.Config{
 		Graph: graph(t, topology.Full, 6, 3), Protocol: newProtocol(t, "flood"), Observer: o,

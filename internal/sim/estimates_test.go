@@ -16,10 +16,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestAMeanNextToNothing: if positive and negative values cancel each other, errors are relative to the
+// If positive and negative values cancel each other, errors are relative to the
 // largest value, and the mass error to the sum of the absolute values. Relative to the mean they would be
 // one rounding error divided by another.
-func TestAMeanNextToNothing(t *testing.T) {
+func TestErrorsOfAMeanNearZeroAreRelativeToTheLargestValue(t *testing.T) {
 	balanced := make([]float64, 0, 100)
 	draws := rand.New(rand.NewPCG(1, 2))
 	for range 50 {
@@ -54,8 +54,8 @@ func TestAMeanNextToNothing(t *testing.T) {
 	}
 }
 
-// TestAMeanOfNothing: if all values are 0, the mass error is that of the weights.
-func TestAMeanOfNothing(t *testing.T) {
+// If all values are 0, the mass error is that of the weights.
+func TestValuesThatAreAllZeroConvergeWithoutAnError(t *testing.T) {
 	r := run(t, runspec.Config{
 		Graph: graph(t, topology.Full, 3, 0), Protocol: newProtocol(t, "pushsum"), Values: make([]float64, 3),
 		Error: 1e-6,
@@ -75,9 +75,9 @@ func TestPositiveValuesAreJudgedByTheirMean(t *testing.T) {
 	requireFigures(t, figures{"relative_error": 999, "mass_error": 0}, r)
 }
 
-// TestWhereNothingArrivesAllIsSettled: nodes that receive nothing count as settled, whether faults isolate
+// Nodes that receive nothing count as settled, whether faults isolate
 // them or every packet gets lost.
-func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
+func TestNodesThatReceiveNothingCountAsSettled(t *testing.T) {
 	everybody := []int{1, 2, 3, 4, 5}
 	for name, change := range map[string]func(*runspec.Config){
 		"loss": func(c *runspec.Config) { c.Network.Loss = 1 },
@@ -100,8 +100,8 @@ func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
 	}
 }
 
-// TestNoMetricIsBeyondNumbers: results are summed up and written as JSON, so they must be finite.
-func TestNoMetricIsBeyondNumbers(t *testing.T) {
+// Results are summed up and written as JSON, so they must be finite.
+func TestAResultDropsValuesThatAreNotFinite(t *testing.T) {
 	for _, x := range []float64{math.Inf(1), math.Inf(-1), math.NaN()} {
 		var r measure.Result
 		r.Set("mass_error", x)

@@ -153,7 +153,7 @@ func TestHyParViewComesToRestOnAStar(t *testing.T) {
 }
 
 // With pull alone nobody ever learns of a new node.
-func TestPullStarves(t *testing.T) {
+func TestSamplingWithPullAloneNeverLearnsOfANewNode(t *testing.T) {
 	for mode, wantKnown := range map[string]bool{"push": true, "pushpull": true, "pull": false} {
 		x := newStage(t, over(t, "sampling", "", "mode="+mode), 8, 9)
 		x.begin(9, &gossip.PeerList{2})

@@ -17,9 +17,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestWhoHearsNoAnswerIsStranded: an active node without live peers never loses interest. The run ends
+// An active node without live peers never loses interest. The run ends
 // all the same, and packets that it could not send are not counted.
-func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
+func TestARunEndsAlthoughAnActiveNodeHasNoLivePeer(t *testing.T) {
 	cfg := runspec.Config{
 		Graph: graph(t, "star", 10, 0), Protocol: newProtocol(t, "rumor"),
 		Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []runspec.Message{{Origin: 2}},
@@ -41,8 +41,8 @@ func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 }
 
-// TestTheEndOfTimeChangesNothingBefore: Config.Until does not change what happens before that time.
-func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
+// Config.Until does not change what happens before that time.
+func TestATimeLimitChangesNoEarlierEvent(t *testing.T) {
 	cfg := runspec.Config{
 		Graph: graph(t, topology.Line, 2, 0), Protocol: newProtocol(t, "dedup"), Seed: 3,
 		Network:  link.Settings{Latency: link.Uniform(5*ms, 20*ms)},
@@ -56,9 +56,9 @@ func TestTheEndOfTimeChangesNothingBefore(t *testing.T) {
 	assert.LessOrEqual(t, last, .02)
 }
 
-// TestACrashLeavesNoPacketsOut: a node that was never alive does not change what the others send, even
+// A node that was never alive does not change what the others send, even
 // after all have the message.
-func TestACrashLeavesNoPacketsOut(t *testing.T) {
+func TestANodeThatWasNeverAliveChangesNoPacketCount(t *testing.T) {
 	cfg := runspec.Config{
 		Graph: graph(t, topology.Full, 19, 0), Protocol: newProtocol(t, "plumtree"),
 		Network:  link.Settings{Latency: link.Constant(10 * ms)},
@@ -102,9 +102,9 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 	assert.Equal(t, trace.Stuck, r.End)
 }
 
-// TestOneDirectionIsNotEnough for requests and reconciliations, but for pushes it is. If a node can never
+// Requests and reconciliations need both directions, but pushes need only one. If a node can never
 // get a message that it lacks, the run is stuck.
-func TestOneDirectionIsNotEnough(t *testing.T) {
+func TestOnlyPushesWorkOverAOneWayLink(t *testing.T) {
 	cfg := runspec.Config{
 		Graph: graph(t, topology.Random, 100, 3), Messages: []runspec.Message{{Origin: 1}},
 		Faults: fault.Timeline{{Kind: fault.Cut, Nodes: []int{50}, Others: others(100, 50)}},
@@ -179,7 +179,7 @@ func TestLostPacketsTakeTheirTimeOnALink(t *testing.T) {
 	assert.InDelta(t, bytes/1000, ended, .2, "but for what was lost last")
 }
 
-func TestANodeThatBeginsAnewBringsItsValue(t *testing.T) {
+func TestARestartOfANodeCausesAMassError(t *testing.T) {
 	for _, protocol := range []string{"averaging", "pushsum"} {
 		r := runAndBalanceMass(t, runspec.Config{
 			Graph: graph(t, topology.Full, 20, 0), Protocol: newProtocol(t, protocol), Until: 5 * time.Second,

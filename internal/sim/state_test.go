@@ -192,7 +192,7 @@ func blueThenDeleted(t *testing.T, deleter int) []runspec.Write {
 }
 
 // A write that nobody on the other side has seen is older than the deletion.
-func TestAnUnseenWriteAndADeletion(t *testing.T) {
+func TestADeletionBeatsAnOlderWriteOnlyWithinTheGrace(t *testing.T) {
 	with := func(faults ...string) string {
 		cfg := withWrites(t, 6, blueThenDeleted(t, 4), faults...)
 		cfg.Grace = time.Minute
@@ -206,7 +206,7 @@ func TestAnUnseenWriteAndADeletion(t *testing.T) {
 
 // Nodes 1 and 2 meet within the grace, and nodes 3 and 4 after it. Then all have seen the same, and only the
 // hash of the entries tells them apart.
-func TestEqualDigestsWithOtherEntries(t *testing.T) {
+func TestReplicasWithEqualDigestsButOtherEntriesConverge(t *testing.T) {
 	cfg := withWrites(t, 4, blueThenDeleted(t, 2),
 		"partition 1,4 from 0s to 10s", "partition 1,2 from 5s to 3m", "partition 3 from 5s to 2m")
 	cfg.Grace = time.Minute
@@ -222,7 +222,7 @@ func TestARestartLosesNoIncrement(t *testing.T) {
 		"partition 1,2 from 0s to 3s", "crash 1 from 2s to 4s", "partition 2 from 2s to 10s")))
 }
 
-func TestTheSenderRestartsBetweenTwoParts(t *testing.T) {
+func TestStateConvergesIfTheSenderRestartsBetweenTwoParts(t *testing.T) {
 	var writes []runspec.Write
 	for i := range 200 {
 		writes = append(writes, writeAt(t, 0, 1, fmt.Sprintf("set k%03d v", i)))
@@ -254,7 +254,7 @@ func TestLongEachEntryComesOnce(t *testing.T) {
 }
 
 // A node that hears a peer but is not heard by it must not wait for that one.
-func TestAStuckPullHoldsNobodyUp(t *testing.T) {
+func TestAStuckPullDelaysNoOtherNode(t *testing.T) {
 	cfg := withWrites(t, 4, []runspec.Write{writeAt(t, 0, 1, "set k v")}, "cut 2 -> 1 from 0s")
 	r := run(t, cfg)
 	took, agree := r.Value("t_agree")
@@ -277,7 +277,7 @@ func TestAPullEndsWhileWritesGoOn(t *testing.T) {
 	assert.Contains(t, agreed(t, cfg), "color=green")
 }
 
-func TestSlowLinksAreNoObstacle(t *testing.T) {
+func TestStateConvergesOverVerySlowLinks(t *testing.T) {
 	cfg := withWrites(t, 3, []runspec.Write{writeAt(t, 0, 1, "set k v")})
 	cfg.Network.Latency = link.Uniform(20*time.Second, 21*time.Second)
 	assert.Equal(t, "k=v", agreed(t, cfg))

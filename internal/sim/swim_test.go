@@ -333,7 +333,7 @@ func buddy(want gossip.Descriptor) func(*stage) {
 	}
 }
 
-func TestForgedIncarnationsBuryNobody(t *testing.T) {
+func TestForgedIncarnationsGetNoMemberDeclaredDead(t *testing.T) {
 	x := newStage(t, over(t, "swim", "dedup", ""), 8, 8)
 	now := uint32(x.epoch/time.Second) + 5
 	for _, number := range []uint32{0, 1000, now, now + 30, math.MaxUint32} {

@@ -213,7 +213,7 @@ func golden(t *testing.T, name, got string) {
 	assert.Equal(t, string(want), got, "if this is intended: go test ./internal/sim -run Golden -update")
 }
 
-func TestTraceWriterFails(t *testing.T) {
+func TestTheTraceWriterReportsWriteErrors(t *testing.T) {
 	_, err := trace.NewWriter(brokenPipe{}, trace.Header{})
 	require.ErrorIs(t, err, io.ErrClosedPipe)
 	w, err := trace.NewWriter(&brokenLater{}, trace.Header{})

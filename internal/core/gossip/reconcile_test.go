@@ -195,8 +195,8 @@ func TestReconcileNeighboringBursts(t *testing.T) {
 	}
 }
 
-// TestWantsThatDoNotFit: each end may ask for more than one packet can bring. It must ask for the rest again.
-func TestWantsThatDoNotFit(t *testing.T) {
+// Each end may ask for more than one packet can bring. It must ask for the rest again.
+func TestWantedMessagesThatExceedAPacketAreRequestedAgain(t *testing.T) {
 	text := strings.Repeat("x", 2000)
 	all := randomMessages(rand.New(rand.NewPCG(3, 1)), 4000, text)
 	var even, odd []*Message

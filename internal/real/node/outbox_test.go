@@ -33,15 +33,15 @@ func TestAnOutboxKeepsTheOrder(t *testing.T) {
 func TestAnOutboxHasALimit(t *testing.T) {
 	t.Parallel()
 	out := newOutbox()
-	require.True(t, out.append(make([]byte, 100), 10), "an empty outbox takes anything")
+	require.True(t, out.append(make([]byte, 100), 10), "an empty outbox takes a line of any size")
 	assert.False(t, out.append(make([]byte, 1), 10))
 	out.next(0)
-	assert.False(t, out.append(make([]byte, 1), 10), "what is being written counts")
+	assert.False(t, out.append(make([]byte, 1), 10), "bytes that are being written count toward the limit")
 	out.next(100)
 	assert.True(t, out.append(make([]byte, 10), 10))
 	out.close()
 	assert.False(t, out.append(nil, 10))
-	assert.Len(t, out.next(0), 10, "what was there leaves")
+	assert.Len(t, out.next(0), 10, "a closed outbox still sends the bytes that it has")
 	out.discard()
 	assert.Zero(t, out.backlog())
 }

@@ -180,7 +180,7 @@ func TestEdgesGrowPalerWithTheirNumber(t *testing.T) {
 	}
 }
 
-func TestDescribe(t *testing.T) {
+func TestASceneDescribesItsGraphInWords(t *testing.T) {
 	one := drawing{graph: path(t, 1), opts: Options{Title: "x"}}
 	assert.Equal(t, "1 node, 0 edges", one.scene().subtitle)
 	assert.Equal(t, "no peers", one.scene().nodes[0].peers)

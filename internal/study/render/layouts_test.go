@@ -75,7 +75,7 @@ func (d drawing) scene() *scene { return newScene(d.input()) }
 
 func (d drawing) input() input { return input{d.graph, d.opts} }
 
-func TestChoose(t *testing.T) {
+func TestEachKindOfGraphGetsItsLayout(t *testing.T) {
 	for _, d := range drawings(t) {
 		assert.Equal(t, d.layout, choose(d.input()).name, d.name)
 	}
@@ -257,8 +257,7 @@ func TestGridWithShortLastRow(t *testing.T) {
 	}
 }
 
-// TestGridOverGaps draws a grid whose ids had gaps before it was made: its nodes are numbered by index.
-func TestGridOverGaps(t *testing.T) {
+func TestAGridWithGapsInItsIDsIsPlacedByIndex(t *testing.T) {
 	grid := gridOf(t, 4, false)
 	ids := []int{1, 2, 5, 6, 7, 9, 12, 13, 14, 15, 16, 20, 21, 22, 23, 30}
 	var edges [][2]int32

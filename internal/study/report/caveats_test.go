@@ -149,7 +149,7 @@ func TestNotesWhereTheModelLeavesTheRealSystem(t *testing.T) {
 	}
 }
 
-func TestWhatNoFalsePositiveProves(t *testing.T) {
+func TestARunWithoutFalsePositivesGivesABoundOnTheirRate(t *testing.T) {
 	t.Parallel()
 	d, err := experiment.ParseDesign(strings.Fields("--preset consul-lan -n 20 --messages 0 --until 90s --runs 2")...)
 	require.NoError(t, err)

@@ -74,7 +74,7 @@ func (l *lab) doMainJob(nodeProgram string) {
 	l.do("stop-network")
 }
 
-func TestGossipAloneDoesEverything(t *testing.T) {
+func TestTheMainJobWorksWithoutGossipNode(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)
 	l.program, l.env = copyOfProgram(t), []string{"PATH="}

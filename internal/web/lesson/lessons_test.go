@@ -50,9 +50,8 @@ func TestLessonsTellTheTruth(t *testing.T) {
 	}
 }
 
-// TestLessonsLookAtTheDifference requires that at the moment that is shown with an answer, one side has just finished,
-// and the other has not.
-func TestLessonsLookAtTheDifference(t *testing.T) {
+// At that moment, one side has just finished, and the other has not.
+func TestAnAnswerShowsAMomentAtWhichTheSidesDiffer(t *testing.T) {
 	for _, lesson := range readLessons(t, nil) {
 		for _, step := range lesson.allSteps() {
 			if step.LookAt == nil {
@@ -138,7 +137,7 @@ func TestThePageGetsTheLessonsInOrder(t *testing.T) {
 	assert.Equal(t, "7", lessons[6].ID)
 }
 
-func TestConditions(t *testing.T) {
+func TestConditionsCompareMeasurements(t *testing.T) {
 	m := measurements{"coverage": 0.484, "ldh": 6, "right.ldh": 15, "drink=tea": 1}
 	for condition, want := range map[string]bool{
 		"ldh = 6":                    true,

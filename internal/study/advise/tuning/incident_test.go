@@ -79,7 +79,7 @@ func TestLongALongCutNamesTheNodeHoweverItIsSpelled(t *testing.T) {
 	assert.Equal(t, verdicts[0], verdicts[1])
 }
 
-func TestPrivateOpinionsNeedNoSetting(t *testing.T) {
+func TestFalseAlarmsOfOneNodeCallForARepairAndNoSetting(t *testing.T) {
 	t.Parallel()
 	a, out := advised(t, Question{Nodes: 5, Faults: []string{"cut rest -> 5"}, Until: "1m", Among: "1..4"})
 	require.NoError(t, a.Err())
@@ -121,7 +121,7 @@ func TestLongTheLongestStallAndOutageHaveOneCriterion(t *testing.T) {
 	assert.Contains(t, out, pair+" safe stall, with no false alarm 4.9s 4s: met")
 }
 
-func TestANodeThatBelievesOnceIsNoCulprit(t *testing.T) {
+func TestANodeWithOneFalseAlarmIsNoCulprit(t *testing.T) {
 	t.Parallel()
 	var outcome Outcome
 	for _, counts := range []measure.Counts{{1: 1, 9: 3}, {1: 1}, {2: 1}, {2: 1}, {}, {}} {

@@ -110,7 +110,7 @@ func TestRecommendations(t *testing.T) {
 	}
 }
 
-func TestImpossibleGoals(t *testing.T) {
+func TestImpossibleGoalsGetTheClosestSettings(t *testing.T) {
 	t.Parallel()
 	q := Question{Nodes: 100, Goals: Goals{Detect: 10 * time.Second, Pause: 20 * time.Second}}
 	a, err := ask(t.Context(), q, Options{Theory: true})
@@ -127,7 +127,7 @@ func TestImpossibleGoals(t *testing.T) {
 }
 
 // The block must have all that differs from Consul's defaults, and not only the changes.
-func TestConsulConfig(t *testing.T) {
+func TestTheBlockForConsulHasAllThatDiffersFromItsDefaults(t *testing.T) {
 	t.Parallel()
 	q := Question{Nodes: 100, Preset: preset(t, "consul-wan"), Params: paramsOf("gossip_interval=1s indirect=5"),
 		Goals: Goals{Detect: 55 * time.Second}}
@@ -140,7 +140,7 @@ func TestConsulConfig(t *testing.T) {
 	}, a.Warnings)
 }
 
-func TestVerdicts(t *testing.T) {
+func TestVerdictsFollowFromGoalsPredictionsAndChecks(t *testing.T) {
 	t.Parallel()
 	goals, predicted := Targets{10_000, 0.01, 5000}, Prediction{DetectMS: 9900, FalseAlarms: 0.001, PauseMS: 6000}
 	for name, c := range map[string]struct {
@@ -209,7 +209,7 @@ func TestTheWorldIsSampledAndCanBeScaledDown(t *testing.T) {
 	assert.Equal(t, 100, n.minNodes())
 }
 
-func TestInterrupt(t *testing.T) {
+func TestAnInterruptEndsTheAdvice(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

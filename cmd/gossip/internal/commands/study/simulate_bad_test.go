@@ -69,7 +69,7 @@ func TestBadScenarios(t *testing.T) {
 	}
 }
 
-func TestBadValues(t *testing.T) {
+func TestBadFilesOfValuesAreRefused(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct{ name, text, error string }{
 		{"too few", "1\n2\n", "has 2 values for 3 nodes"},
@@ -91,7 +91,7 @@ func TestBadValues(t *testing.T) {
 }
 
 // The hint proposes another number of nodes, unless it was given or comes from a file.
-func TestTooFewValues(t *testing.T) {
+func TestTooFewValuesAreRefusedWithAFittingHint(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "values.txt")
 	require.NoError(t, os.WriteFile(path, []byte("1\n2\n3\n"), 0o600))

@@ -126,7 +126,7 @@ func TestSimulateASweep(t *testing.T) {
 }
 
 // --rate counts messages per second, or per round.
-func TestRate(t *testing.T) {
+func TestRateCountsMessagesPerSecondOrPerRound(t *testing.T) {
 	t.Parallel()
 	const round = 200 * time.Millisecond
 	for name, tt := range map[string]struct {
