@@ -117,3 +117,31 @@ func TestSameEventsSameActions(t *testing.T) {
 	}
 	assert.Equal(t, run(), run())
 }
+
+// A node of this program keeps the limit when it sends, but a client or another program need not.
+func TestANodeAcceptsAMessageAtMostRelayLimitTimesFromEachPeer(t *testing.T) {
+	for _, limit := range []int{1, 2, gossip.MaxRelays} {
+		node := gossiptest.NewSingleNode(t, gossiptest.NewProtocol(t, Flood, ""), 2, 3)
+		node.Do(gossip.Event{Kind: gossip.Start})
+		message := &gossip.Message{Key: gossip.Key{Origin: 2, Time: int64(node.Now)}, Text: "x"}
+
+		receive := func(relays int, path ...gossip.NodeID) {
+			sender := path[len(path)-1]
+			node.Receive(sender, gossip.Packet{
+				Kind: gossip.Relay, Message: message, Relays: uint8(relays), Path: gossip.NewPath(path),
+			})
+		}
+		arrivals := func() int { return len(node.Store().At(0).Arrivals) }
+
+		for range limit + 1 {
+			receive(limit, 2)
+		}
+		assert.Equal(t, limit, arrivals())
+
+		receive(gossip.MaxRelays, 2)
+		assert.Equal(t, limit, arrivals(), "the limit of the first copy applies to all copies")
+
+		receive(limit, 2, 3)
+		assert.Equal(t, limit+1, arrivals(), "each peer has a count of its own")
+	}
+}
