@@ -57,7 +57,6 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 	fs.Var(flags.Size(&p.job.MemoryBytes, 0), "host-memory",
 		"memory to reserve on each machine, for --on nomad, such as 2GiB; at least 10MiB "+
 			"(default: an estimate)")
-	fs.Lookup("host-memory").DefValue = "0" // the usage text describes the default
 	fs.BoolVar(&p.printJob, "print-job", false,
 		"with --on nomad, print the Nomad job as JSON instead of starting the network")
 
