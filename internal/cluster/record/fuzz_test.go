@@ -4,6 +4,9 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,12 +23,12 @@ func FuzzStateFile(f *testing.F) {
 	for _, path := range append(paths, "testdata/faults.json") {
 		content, err := os.ReadFile(path)
 		require.NoError(f, err)
-		f.Add(content)
+		f.Add(content, uint8(0), int64(LatestFormat))
 	}
 
-	f.Fuzz(func(t *testing.T, content []byte) {
+	f.Fuzz(func(t *testing.T, content []byte, place uint8, number int64) {
 		var rec Network
-		if json.Unmarshal(content, &rec) != nil || rec.Validate(rec.Network) != nil {
+		if json.Unmarshal(withNumber(content, int(place), number), &rec) != nil || rec.Validate(rec.Network) != nil {
 			return
 		}
 		readAsCommandsDo(&rec)
@@ -40,6 +43,18 @@ func FuzzStateFile(f *testing.F) {
 		require.NoError(t, err)
 		assert.Equal(t, string(written), string(rewritten))
 	})
+}
+
+var integer = regexp.MustCompile(`-?\b\d+\b`)
+
+// withNumber replaces the integer at a place of a text, counted from 0. Random bytes rarely leave valid JSON.
+func withNumber(content []byte, place int, number int64) []byte {
+	found := integer.FindAllIndex(content, place+1)
+	if len(found) <= place {
+		return content
+	}
+	start, end := found[place][0], found[place][1]
+	return slices.Concat(content[:start], strconv.AppendInt(nil, number, 10), content[end:])
 }
 
 // readAsCommandsDo calls the methods that interpret the fields of a record. None of them may panic or hang.
