@@ -26,6 +26,7 @@ func TestParseRequestGivesTheFullForm(t *testing.T) {
 		"/GET all":             "/GET:all|all",
 		"/GET shortest":        "/GET:all|shortest",
 		"/GET read  longest":   "/GET:read|longest",
+		"/GET |longest":        "/GET:|longest",
 		"/GET read | longest":  "/GET:read|longest",
 		"/GET:Unread|Shortest": "/GET:unread|shortest",
 
@@ -61,7 +62,7 @@ func TestParseRequestKeepsAFullForm(t *testing.T) {
 	}
 }
 
-func TestParseRequestRefuses(t *testing.T) {
+func TestParseRequestRefusesLinesThatAreNoRequests(t *testing.T) {
 	for line, want := range map[string]string{
 		"":                 "empty line",
 		"\r":               "empty line",

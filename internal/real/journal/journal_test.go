@@ -70,7 +70,9 @@ func TestRewriteReplacesAllAndKeepsTheLock(t *testing.T) {
 	path := Path(t.TempDir(), 1)
 	j, _, _ := open(t, path)
 	j.Append([]byte("old\n"))
+	replaced := j.file
 	require.NoError(t, j.Rewrite(bytes.Lines([]byte("new\n"))))
+	assert.ErrorIs(t, replaced.Close(), os.ErrClosed, "an open file would keep its space on the disk")
 	j.Append([]byte("newer\n"))
 	_, _, err := Open(path, nil)
 	require.ErrorContains(t, err, "is in use by another process")
@@ -96,7 +98,7 @@ func TestADamagedFileIsKeptEachTime(t *testing.T) {
 	}
 }
 
-func TestOtherFormats(t *testing.T) {
+func TestFormat1IsReadAndALaterFormatIsRefused(t *testing.T) {
 	path := Path(t.TempDir(), 1)
 	long := strings.Repeat("x", 200_000) + "\n"
 	records := string(appendSum(nil, []byte(long))) + long

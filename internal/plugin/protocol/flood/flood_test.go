@@ -2,7 +2,9 @@ package flood
 
 import (
 	"fmt"
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -105,7 +107,7 @@ func TestANodeThatJoinsGetsTheHistory(t *testing.T) {
 	assert.Equal(t, 20, net.Node(4).Store().Len())
 }
 
-func TestSameEventsSameActions(t *testing.T) {
+func TestTheSameEventsGiveTheSameActions(t *testing.T) {
 	run := func() string {
 		net := gossiptest.NewNetwork(t, Flood, "", 42, gossiptest.Triangle())
 		net.StartTranscript()
@@ -137,6 +139,7 @@ func TestANodeAcceptsAMessageAtMostRelayLimitTimesFromEachPeer(t *testing.T) {
 			receive(limit, 2)
 		}
 		assert.Equal(t, limit, arrivals())
+		assert.EqualValues(t, 1, node.Store().At(0).WithoutPath, "a discarded copy counts as a duplicate")
 
 		receive(gossip.MaxRelays, 2)
 		assert.Equal(t, limit, arrivals(), "the limit of the first copy applies to all copies")
@@ -144,4 +147,25 @@ func TestANodeAcceptsAMessageAtMostRelayLimitTimesFromEachPeer(t *testing.T) {
 		receive(limit, 2, 3)
 		assert.Equal(t, limit+1, arrivals(), "each peer has a count of its own")
 	}
+}
+
+func TestAPeerThatIsAddedLaterGetsTheNextCopy(t *testing.T) {
+	peers := gossip.PeerList{2, 3}
+	node, err := gossip.New(gossip.Config{
+		ID: 1, Peers: &peers, Protocol: gossiptest.NewProtocol(t, Flood, ""), Rand: gossiptest.NewRand(),
+	})
+	require.NoError(t, err)
+	step := func(ev gossip.Event) []gossip.Action { return gossiptest.MustStep(node, time.Hour, ev, nil) }
+	step(gossip.Event{Kind: gossip.Start})
+
+	step(gossip.Event{Kind: gossip.Publish, Text: "x", Relays: 1}) // both peers have got their only copy
+	peers = append(peers, 4)
+	step(gossip.Event{Kind: gossip.LinkUp, Peer: 4})
+
+	path := gossip.NewPath([]gossip.NodeID{1, 3, 2})
+	relay := gossip.Packet{Kind: gossip.Relay, Message: node.Store().At(0).Message, Relays: 1, Path: path}
+	actions := step(gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &relay})
+
+	sent := slices.DeleteFunc(actions, func(a gossip.Action) bool { return a.Kind != gossip.Send })
+	assert.Equal(t, []gossip.NodeID{4}, gossiptest.Receivers(sent, gossip.Relay))
 }

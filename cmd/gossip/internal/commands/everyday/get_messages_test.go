@@ -1,6 +1,7 @@
 package everyday
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -16,8 +17,8 @@ import (
 	"gossip/internal/real/client"
 )
 
-// TestStamped checks the three forms of the time, which are those of the original Python program.
-func TestStamped(t *testing.T) {
+// TestEachCountOfTHasItsTimestamp checks the three forms of the time, which are those of the original Python program.
+func TestEachCountOfTHasItsTimestamp(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, time.November, 2, 3, 42, 9, 0, time.FixedZone("", -5*3600))
 	for form, want := range []string{
@@ -61,7 +62,7 @@ func TestTextOfNoMessages(t *testing.T) {
 		textOfMessages(t, getMessagesOptions{node: 3, which: wire.Unread, pathRepeats: 3}))
 }
 
-func TestSelectionOfP(t *testing.T) {
+func TestEachCountOfPSelectsItsPaths(t *testing.T) {
 	t.Parallel()
 	for p, want := range []string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest} {
 		assert.Equal(t, want, getMessagesOptions{pathRepeats: p}.selection())
@@ -122,3 +123,12 @@ func largeReplies() []clitest.LargeReply {
 func TestLongLargeRepliesNeedLittleMemory(t *testing.T) { clitest.CheckLittleMemory(t, largeReplies()) }
 
 func BenchmarkLargeReplies(b *testing.B) { clitest.MeasurePrinting(b, largeReplies()) }
+
+func TestAReplyThatBreaksOffIsNoCompleteJSON(t *testing.T) {
+	t.Parallel()
+	reply := playedMessages(t, []byte(`{"node":1,"messages":[{"text":"a","paths":[[1]]},{"text":7}]}`+"\n"))
+	stdout, _ := clitest.PrintedBy(t, running.OutputJSON, func(c *running.Command) {
+		assert.Error(t, getMessagesOptions{}.printJSON(t.Context(), c, reply))
+	})
+	assert.False(t, json.Valid([]byte(stdout)), stdout)
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,7 +25,7 @@ import (
 
 // The final error of a stream is complete: with -o json it also says why lines were refused, even if the
 // stream broke later.
-func TestFailureOfAStream(t *testing.T) {
+func TestTheErrorOfAStreamHasItsRefusals(t *testing.T) {
 	t.Parallel()
 	full := errors.New("the store is full")
 	for name, tt := range map[string]struct {
@@ -40,7 +41,7 @@ func TestFailureOfAStream(t *testing.T) {
 		"both": {running.OutputJSON,
 			&problem.Error{Kind: problem.Missed, Text: "too few", Hint: "wait"}, true,
 			"too few; 1 line was refused: line 2: the store is full"},
-		"both, of which one knows": {running.OutputText,
+		"both, after the text has shown the refusal": {running.OutputText,
 			&problem.Error{Kind: problem.Missed, Text: "too few", Hint: "wait"}, true, "too few"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -66,7 +67,7 @@ func TestFailureOfAStream(t *testing.T) {
 	}
 }
 
-func TestSummaryOfAStream(t *testing.T) {
+func TestTheSummaryOfAStreamCountsItsLines(t *testing.T) {
 	t.Parallel()
 	l := sendLines{name: "Gossip-Node-1"}
 	assert.Equal(t, "1 message sent to Gossip-Node-1 in 0.00 s, 1 refused",
@@ -132,4 +133,15 @@ func TestWaitForLinesCountsNoOthers(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 2, result.Reached)
 	assert.NotNil(t, result.TookMS)
+}
+
+func TestOnlyTheFirstRefusedLinesAreShown(t *testing.T) {
+	t.Parallel()
+	_, stderr := clitest.PrintedBy(t, running.OutputText, func(c *running.Command) {
+		l := sendLines{c: c}
+		for line := range 2 * maxRefusalsShown {
+			l.reportRefusal(line+1, errors.New("it is too long"))
+		}
+	})
+	assert.Equal(t, maxRefusalsShown, strings.Count(stderr, "refused: line "))
 }
