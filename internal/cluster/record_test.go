@@ -32,15 +32,16 @@ func TestStateDamaged(t *testing.T) {
 		data []byte
 		text string
 	}{
-		"empty":           {nil, "unexpected end"},
-		"cut off":         {whole[:len(whole)/2], "unexpected end"},
-		"no JSON":         {[]byte("\x00\x00\x00"), "invalid character"},
-		"future format":   {edit(func(s *record.Network) { s.Format = 99 }), "format version 99"},
-		"other network":   {edit(func(s *record.Network) { s.Network = "x" }), `belongs to network "x"`},
-		"init":            {edit(func(s *record.Network) { s.Nodes[0].PID = 1 }), "process ID 1"},
-		"process group":   {edit(func(s *record.Network) { s.Nodes[0].PID = -7 }), "process ID -7"},
-		"ids out of turn": {edit(func(s *record.Network) { s.Nodes[0].ID = 4 }), "not ascending"},
-		"id to come":      {edit(func(s *record.Network) { s.NextID = 4 }), "not ascending"},
+		"empty":            {nil, "unexpected end"},
+		"cut off":          {whole[:len(whole)/2], "unexpected end"},
+		"no JSON":          {[]byte("\x00\x00\x00"), "invalid character"},
+		"future format":    {edit(func(s *record.Network) { s.Format = 99 }), "format version 99"},
+		"other network":    {edit(func(s *record.Network) { s.Network = "x" }), `belongs to network "x"`},
+		"init":             {edit(func(s *record.Network) { s.Nodes[0].PID = 1 }), "process ID 1"},
+		"process group":    {edit(func(s *record.Network) { s.Nodes[0].PID = -7 }), "process ID -7"},
+		"IDs out of order": {edit(func(s *record.Network) { s.Nodes[0].ID = 4 }), "not ascending"},
+		"next ID in use":   {edit(func(s *record.Network) { s.NextID = 4 }), "not ascending"},
+		"huge next ID":     {edit(func(s *record.Network) { s.NextID = 1 << 30 }), "cannot have the ID"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -20,7 +20,7 @@ func FuzzStateFile(f *testing.F) {
 	paths, err := filepath.Glob(testenv.ProjectPath("cmd/gossip/cli/testdata/stored/*/network.json"))
 	require.NoError(f, err)
 	require.NotEmpty(f, paths)
-	for _, path := range append(paths, "testdata/faults.json") {
+	for _, path := range append(paths, "testdata/faults.json", "testdata/zones.json") {
 		content, err := os.ReadFile(path)
 		require.NoError(f, err)
 		f.Add(content, uint8(0), int64(LatestFormat))

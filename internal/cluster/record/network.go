@@ -196,6 +196,9 @@ func (r *Network) Validate(network string) error {
 	if r.Network != network {
 		return fmt.Errorf("it belongs to network %q", r.Network)
 	}
+	if r.NextID > text.MaxNodeID+1 {
+		return fmt.Errorf("the next node cannot have the ID %d", r.NextID)
+	}
 
 	last := 0
 	for _, n := range r.Nodes {
