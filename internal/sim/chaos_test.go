@@ -25,7 +25,7 @@ import (
 var seeds = flag.Int("seeds", 15, "how many random fault plans each protocol goes through")
 
 // quickSeeds is how many of them make test runs.
-const quickSeeds = 1
+const quickSeeds = 2
 
 func TestLongStorms(t *testing.T) {
 	testenv.Long(t)
