@@ -56,7 +56,7 @@ test-portable:
 # The long end-to-end tests run alone, because they build many programs. The target build fills Go's cache for them.
 .PHONY: test-long
 test-long: build ## run all cases, and the long tests: browser, Nomad, papers, chaos, installation, the manual
-	$(TEST) -run . -skip '^TestLong' $(SAMPLING_PACKAGES)
+	$(TEST) -run . -skip '^TestLong' ./cmd/... $(SAMPLING_PACKAGES)
 	$(TEST) -timeout 30m -run '^TestLong' $(E2E_PACKAGE)
 	$(TEST) -timeout 30m -parallel 8 -run '^TestLong' $(filter-out $(E2E_PACKAGE)/,$(LONG_PACKAGES))
 

@@ -42,7 +42,8 @@ func TestTheExamplesRun(t *testing.T) {
 	}
 }
 
-func TestTheExamplesConform(t *testing.T) {
+func TestLongTheExamplesConform(t *testing.T) {
+	testenv.Long(t)
 	protocoltest.Check(t, lazyPush)
 	protocoltest.Check(t, batches, "fanout=1")
 }

@@ -3,6 +3,8 @@ package topology
 import (
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -51,7 +53,8 @@ func TestDescribeRandomRegular(t *testing.T) {
 
 // The clustering of Holme and Kim's graphs is simulated for 10,000 nodes; that of the ring lattice of
 // Watts and Strogatz is 3(k-2) / 4(k-1).
-func TestDescribeClusteredKinds(t *testing.T) {
+func TestLongDescribeClusteredKinds(t *testing.T) {
+	testenv.Long(t)
 	d := Describe(generated(t, Spec{Kind: "powerlaw", N: 10_000, Seed: 7}), false)
 	assert.InDelta(t, 0.271, d.Clustering.Value, 0.02)
 	assert.InDelta(t, 4.9, d.MeanPathLength.Value, 0.6)

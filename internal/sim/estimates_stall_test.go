@@ -8,6 +8,7 @@ import (
 	"gossip/internal/model/measure"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
+	"gossip/internal/test/testenv"
 )
 
 // aggregateWith runs an aggregation of 20 nodes with faults.
@@ -26,7 +27,8 @@ func TestANodeThatHearsNothingIsNotAwaited(t *testing.T) {
 	}
 }
 
-func TestAnAggregationEndsWhenItsErrorStopsFalling(t *testing.T) {
+func TestLongAnAggregationEndsWhenItsErrorStopsFalling(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct{ protocol, params, kind, fault string }{
 		{"averaging", "", "full", "cut all -> 1,2"},
 		{"pushsum", "", "line", "cut 10 -> 11"},

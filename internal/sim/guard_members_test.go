@@ -244,7 +244,8 @@ func TestAMembershipThatHangsIsNamed(t *testing.T) {
 	}
 }
 
-func TestAMembershipMayUseTheIDsOfABody(t *testing.T) {
+func TestLongAMembershipMayUseTheIDsOfABody(t *testing.T) {
+	testenv.Long(t)
 	cfg := sendsFirstPeer(idsKind).over(t, protocolNamed(t, "rumor"))
 	worker := NewWorker()
 	_, err := worker.Run(t.Context(), cfg)

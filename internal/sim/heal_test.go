@@ -31,7 +31,7 @@ func TestLongOverlaysHeal(t *testing.T) {
 // TestOverlaysHeal: if the live nodes can reach each other, the overlay becomes connected and every message
 // reaches all of them. The static membership replaces no peer, so its faults all end.
 func TestOverlaysHeal(t *testing.T) {
-	for _, m := range catalog.Memberships() {
+	for _, m := range testenv.Sample(3, catalog.Memberships()) {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
 			w := sim.NewWorker()

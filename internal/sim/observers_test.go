@@ -14,6 +14,7 @@ import (
 	"gossip/internal/model/runspec"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/declare"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 	"gossip/topology"
 
@@ -111,7 +112,8 @@ func TestObserverSeesTheSenderWithEveryProtocol(t *testing.T) {
 	}
 }
 
-func TestObserverSeesTheViewsOfAUsersMembership(t *testing.T) {
+func TestLongObserverSeesTheViewsOfAUsersMembership(t *testing.T) {
+	testenv.Long(t)
 	inspect(t, sendsFirstPeer(idsKind).over(t, protocolNamed(t, "rumor")), func(n protocol.Network) {
 		views := make(map[protocol.NodeID][]int)
 		for node := range n.Nodes() {

@@ -262,7 +262,8 @@ func TestAStuckPullDelaysNoOtherNode(t *testing.T) {
 }
 
 // The writes come faster than one part a round trip, and go on for 20 s.
-func TestAPullEndsWhileWritesGoOn(t *testing.T) {
+func TestLongAPullEndsWhileWritesGoOn(t *testing.T) {
+	testenv.Long(t)
 	cfg := withWrites(t, 3, []runspec.Write{writeAt(t, 5*time.Second, 1, "set color green")})
 	for i := range 200 {
 		text := fmt.Sprintf("set k%d %s", i%4, strings.Repeat("x", 60_000))

@@ -127,7 +127,8 @@ func writeTemporary(t *testing.T, name, content string) string {
 var namesakeRun = strings.Fields("simulate smallworld -n 8 --protocol namesake --runs 1 --seed 1")
 
 // All parameters are set at once, beside some flags. The runs are those of a protocol without parameters.
-func TestParamsNamedLikeSettingsChangeNoSetting(t *testing.T) {
+func TestLongParamsNamedLikeSettingsChangeNoSetting(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	names := namesakes()
 	args := append(slices.Clone(namesakeRun), "--loss", "10%", "--messages", "2", "--fault", "crash 1,2 nodes")

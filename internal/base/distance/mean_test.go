@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"gossip/internal/test/testenv"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -65,7 +67,8 @@ func TestTheMeanOfASmallGraphIsExact(t *testing.T) {
 	}
 }
 
-func TestAnEstimatedMeanIsWithinOnePercent(t *testing.T) {
+func TestLongAnEstimatedMeanIsWithinOnePercent(t *testing.T) {
+	testenv.Long(t)
 	const n, draws = 2500, 5
 	for name, s := range shapes {
 		rng := fixedRandom()

@@ -60,7 +60,7 @@ func TestLongPictures(t *testing.T) {
 func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 	t.Parallel()
 	protocols := []string{"flood", "hybrid"} // one forwards at once, and the other in cycles
-	for _, number := range testenv.Cases(t, 3, len(protocols)*len(networkChanges)) {
+	for _, number := range testenv.Cases(t, 1, len(protocols)*len(networkChanges)) {
 		protocol, change := protocols[number/len(networkChanges)], networkChanges[number%len(networkChanges)]
 		t.Run(protocol+" "+change.flags+": "+change.commands, func(t *testing.T) {
 			t.Parallel()

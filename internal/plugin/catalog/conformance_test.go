@@ -54,11 +54,19 @@ var variants = map[string][]string{
 	"swim":     {"swim_rings=0", "swim_rules=memberlist swim_rings=0 swim_verify=false"},
 }
 
+// variantsOf returns the variants of a row. A test that -run has not selected checks only the defaults.
+func variantsOf(name string) []string {
+	if !testenv.IsSelected() {
+		return nil
+	}
+	return variants[name]
+}
+
 func TestProtocolsConform(t *testing.T) {
 	for _, row := range Protocols() {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
-			gossiptest.CheckProtocol(t, row, testenv.Sample(6, variants[row.Name])...)
+			gossiptest.CheckProtocol(t, row, variantsOf(row.Name)...)
 		})
 	}
 }
@@ -70,7 +78,7 @@ func TestMembershipsConform(t *testing.T) {
 	for _, row := range Memberships() {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
-			gossiptest.CheckMembership(t, row, protocol, variants[row.Name]...)
+			gossiptest.CheckMembership(t, row, protocol, variantsOf(row.Name)...)
 		})
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/files/agentlog"
+	"gossip/internal/test/testenv"
 )
 
 // A script writes the events of a pool by hand. The members are m0, m1 and so on, and times are seconds.
@@ -267,7 +268,8 @@ func TestASmallDifferenceInLongLogsIsNoFault(t *testing.T) {
 	assert.Equal(t, SpreadEvenly, s.diagnose().Verdict)
 }
 
-func TestLogsThatNeedSeveralHistories(t *testing.T) {
+func TestLongLogsThatNeedSeveralHistories(t *testing.T) {
+	testenv.Long(t)
 	s := newScript(12)
 	s.lose(3, 10, maxRecords/2) // about five records per second
 	for i := range s.members {

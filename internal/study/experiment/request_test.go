@@ -20,7 +20,7 @@ import (
 
 // forDrawnRuns checks a property for runs of every protocol with random settings.
 func forDrawnRuns(t *testing.T, check func(*rapid.T, runspec.Config)) {
-	for _, info := range testenv.Sample(6, catalog.Protocols()) {
+	for _, info := range testenv.Sample(20, catalog.Protocols()) {
 		t.Run(info.Name, property.MakeCheck(func(t *rapid.T) {
 			draw := rapid.Custom(func(t *rapid.T) []string { return drawSettings(t, info) })
 			areValid := func(words []string) bool {

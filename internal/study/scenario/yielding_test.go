@@ -8,10 +8,12 @@ import (
 
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/catalog"
+	"gossip/internal/test/testenv"
 )
 
-// TestDefaultsYieldToAGivenValue sets each duration and count alone, to a tenth and to ten times its default.
-func TestDefaultsYieldToAGivenValue(t *testing.T) {
+// TestLongDefaultsYieldToAGivenValue sets each duration and count alone, to a tenth and to ten times its default.
+func TestLongDefaultsYieldToAGivenValue(t *testing.T) {
+	testenv.Long(t)
 	for _, info := range catalog.Protocols() {
 		checkEachAlone(t, info.AllParams(), "--protocol", info.Name)
 	}

@@ -15,7 +15,8 @@ import (
 
 // Real nodes of every protocol that computes a mean agree on that of their ids, in whatever order their processes
 // and links come up.
-func TestProcessesAgreeOnTheMean(t *testing.T) {
+func TestLongProcessesAgreeOnTheMean(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, row := range catalog.Protocols() {
 		if !row.Aggregates() || row.Statistic != gossip.Mean {

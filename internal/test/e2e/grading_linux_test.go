@@ -80,7 +80,8 @@ echo "<testcase><failure message='invalid: wrong sum'/></testcase></testsuite></
 exit 3
 `
 
-func TestGradingRepeatsAFailureUnderLoad(t *testing.T) {
+func TestLongGradingRepeatsAFailureUnderLoad(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	python, err := exec.LookPath("python3")
 	if err != nil {

@@ -11,9 +11,11 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/test/testenv"
 )
 
-func TestMetrics(t *testing.T) {
+func TestLongMetrics(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	sub(t, "messages expire", (*lab).countersOutliveMessages)
 	sub(t, "a journal is restored", (*lab).restoredMessagesAreNotCounted)

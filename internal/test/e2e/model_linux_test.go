@@ -21,10 +21,15 @@ var sequences = flag.Int("sequences", 8, "number of seeds for TestModel and Test
 // seed chooses the steps, and its low bits choose the topology, --durable, topics and latency.
 func TestModel(t *testing.T) {
 	t.Parallel()
+	steps := 6
+	if testenv.IsSelected() {
+		steps = 25
+	}
+
 	for _, seed := range testenv.Cases(t, 1, *sequences) {
 		sub(t, fmt.Sprint("seed=", seed), func(l *lab) {
 			m := startModel(l, seed)
-			for range 25 {
+			for range steps {
 				m.step()
 				m.spread()
 				testenv.Until(l.T, m.compareViews)

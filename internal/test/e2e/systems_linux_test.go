@@ -24,7 +24,7 @@ const identifiesCallers = "identifies the user at the other end of a connection"
 // TestSystems runs the program in namespaces and under limits, as containers, WSL and shared machines have them.
 func TestSystems(t *testing.T) {
 	t.Parallel()
-	for name, test := range testenv.SampleByName(3, map[string]func(*lab){
+	for name, test := range testenv.SampleByName(6, map[string]func(*lab){
 		"a look from another namespace": (*lab).lookFromAnotherNamespace,
 		"an unmapped user":              (*lab).unmappedUser,
 		"signals are refused":           (*lab).signalsAreRefused,

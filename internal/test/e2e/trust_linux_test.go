@@ -30,7 +30,7 @@ import (
 // TestTrust checks the guarantees of doc/reference/security.md with real processes.
 func TestTrust(t *testing.T) {
 	t.Parallel()
-	for name, test := range testenv.SampleByName(4, map[string]func(*lab){
+	for name, test := range testenv.SampleByName(6, map[string]func(*lab){
 		"another user tries every verb": (*lab).strangerTriesEveryVerb,
 		"another user takes a port":     (*lab).strangerTakesAPort,
 		"root uses another's network":   (*lab).rootUsesAnothersNetwork,

@@ -70,7 +70,8 @@ func failuresOfCollector(t *testing.T, checkName string, initial collector, inte
 	return failuresOf(t, protocolSuite(row, nil), checkName)
 }
 
-func TestMistakesWithPartsAreNoticed(t *testing.T) {
+func TestLongMistakesWithPartsAreNoticed(t *testing.T) {
+	testenv.Long(t)
 	for name, c := range map[string]struct {
 		check, want string
 		needed      int

@@ -10,6 +10,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -55,10 +56,11 @@ func Program(t testing.TB) string {
 		t.Fatal("the TestMain of this package must call testenv.Run")
 	}
 	DependOnSources(t)
-	if err := build(); err != nil {
+	dir, err := builtPrograms()
+	if err != nil {
 		t.Fatal(err)
 	}
-	return filepath.Join(buildDir, "gossip")
+	return filepath.Join(dir, "gossip")
 }
 
 // ProgramUnlessInstrumented is like Program, but returns "" under the race detector and while coverage is measured.
@@ -73,9 +75,30 @@ func ProgramUnlessInstrumented(t testing.TB) string {
 	return Program(t)
 }
 
-// build builds the programs. It needs no git. Unlike go build, go run keeps the linked program in Go's cache, so the
-// tests of all packages link it only once. With -exec cp, go run copies the program instead of running it.
-var build = sync.OnceValue(func() error {
+// builtPrograms returns the directory of the programs. Even if Go's cache has them, building takes two seconds. So the
+// first package of a go test command leaves them in the command's work directory, where the other packages find them.
+var builtPrograms = sync.OnceValues(func() (string, error) {
+	workDir := filepath.Dir(filepath.Dir(os.Args[0]))
+	if !strings.HasPrefix(filepath.Base(workDir), "go-build") { // go test has not started this process
+		return buildDir, build()
+	}
+
+	shared := filepath.Join(workDir, "gossip-programs")
+	if _, err := os.Stat(shared); err == nil {
+		return shared, nil
+	}
+	if err := build(); err != nil {
+		return "", err
+	}
+	if os.Rename(buildDir, shared) != nil { // another package was faster, or the directory belongs to another user
+		return buildDir, nil
+	}
+	return shared, nil
+})
+
+// build builds the programs in buildDir. It needs no git. Unlike go build, go run keeps the linked program in Go's
+// cache. With -exec cp, go run copies the program instead of running it.
+func build() error {
 	for _, name := range []string{"gossip", "gossip-node"} { // gossip ignores a gossip-node that is much older
 		target := filepath.Join(buildDir, name)
 		cmd := exec.Command("go", "run", "-race=false", "-buildvcs=false", "-exec", "cp", "./cmd/"+name, target)
@@ -85,4 +108,4 @@ var build = sync.OnceValue(func() error {
 		}
 	}
 	return nil
-})
+}

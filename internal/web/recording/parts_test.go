@@ -8,6 +8,7 @@ import (
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/study/scenario"
 	"gossip/internal/test/partstest"
+	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -58,7 +59,8 @@ func TestThePathOfAPartLeadsThroughNodesThatLackTheMessage(t *testing.T) {
 }
 
 // Each delivery takes exactly one copy, or the parts that make one, whatever else arrives in between.
-func TestTheUsedPartsAddUpToTheDeliveries(t *testing.T) {
+func TestLongTheUsedPartsAddUpToTheDeliveries(t *testing.T) {
+	testenv.Long(t)
 	const network = "topology=random 4&num-nodes=20&messages=5&rate=200&"
 	for _, query := range []string{
 		"protocol=shards&param=needed=4&param=shards=8&loss=0.3",

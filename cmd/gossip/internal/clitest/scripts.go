@@ -69,13 +69,7 @@ func runScripts(t *testing.T, dir string) {
 			return nil
 		},
 
-		// [linux-code] is [linux] without the tag portable.
-		Condition: func(name string) (bool, error) {
-			if name != "linux-code" {
-				return false, fmt.Errorf("unknown condition %q", name)
-			}
-			return testenv.IsLinux, nil
-		},
+		Condition: scriptCondition,
 
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits":   scriptExits,
@@ -91,4 +85,16 @@ func runScripts(t *testing.T, dir string) {
 			"visit":   scriptVisit,
 		},
 	})
+}
+
+// scriptCondition evaluates a condition of a script. [linux-code] is [linux] without the tag portable. The line
+// "[!selected] stop" ends the part of a script that make test runs; see testenv.IsSelected.
+func scriptCondition(name string) (bool, error) {
+	switch name {
+	case "linux-code":
+		return testenv.IsLinux, nil
+	case "selected":
+		return testenv.IsSelected(), nil
+	}
+	return false, fmt.Errorf("unknown condition %q", name)
 }

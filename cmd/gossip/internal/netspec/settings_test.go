@@ -18,11 +18,13 @@ import (
 	"gossip/internal/study/advise"
 	"gossip/internal/study/advise/tuning"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
 	"gossip/topology"
 )
 
 // The packages of start-network and simulate have this test for their commands.
-func TestEverySettingHasAnEffect(t *testing.T) {
+func TestLongEverySettingHasAnEffect(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	clitest.CheckSettings(t, settings.Compare|settings.Judge, receiveNetwork)
 	clitest.CheckSettings(t, settings.Restructure|settings.DescribeTopology|settings.Maelstrom|settings.NodeProcess|

@@ -9,9 +9,11 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/internal/base/note"
 	"gossip/internal/model/settings"
+	"gossip/internal/test/testenv"
 )
 
-func TestEverySettingHasAnEffect(t *testing.T) {
+func TestLongEverySettingHasAnEffect(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	clitest.CheckSettings(t, settings.StartNetwork, receiveNetwork)
 }

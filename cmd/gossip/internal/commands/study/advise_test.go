@@ -89,8 +89,9 @@ func TestLongAdviceIsChecked(t *testing.T) {
 	}
 }
 
-// TestReproducedCommands checks that simulate accepts the command lines that reproduce prints.
-func TestReproducedCommands(t *testing.T) {
+// TestLongReproducedCommands checks that simulate accepts the command lines that reproduce prints.
+func TestLongReproducedCommands(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, table := range reproduce.Tables(reproduce.Options{Seed: 1}) {
 		for _, line := range strings.Split(table.Command, "; ") {

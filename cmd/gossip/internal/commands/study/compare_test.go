@@ -24,7 +24,7 @@ import (
 // TestTheTwoDriversAgree compares networks of real processes with the simulator.
 func TestTheTwoDriversAgree(t *testing.T) {
 	t.Parallel()
-	for name, args := range testenv.SampleByName(4, map[string][]string{
+	for name, args := range testenv.SampleByName(11, map[string][]string{
 		"flood":             {"random", "3", "-n", "12"},
 		"flood, a line":     {"line", "-n", "8"},
 		"flood, weak nodes": {"powerlaw", "2", "-n", "12"},

@@ -15,6 +15,7 @@ import (
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 	"gossip/internal/study/scenario"
+	"gossip/internal/test/testenv"
 	"gossip/internal/web/recording"
 )
 
@@ -56,7 +57,8 @@ func outputsWith(t *testing.T, n note.Note) map[string]string {
 	return outputs
 }
 
-func TestEveryOutputHasEachKindOfNoteOnce(t *testing.T) {
+func TestLongEveryOutputHasEachKindOfNoteOnce(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	leftOut := map[string][]note.Kind{
 		"text":         {note.Data}, // the head takes the summary from the data
@@ -92,7 +94,8 @@ func TestUsersTextInANoteStaysText(t *testing.T) {
 	assert.Contains(t, outputs["latex"], `% Note: \textless{}b\textgreater{}\_\%s\textbackslash{}n\textbackslash{}x1b.`)
 }
 
-func TestEveryFormatSaysHowTheInputWasRead(t *testing.T) {
+func TestLongEveryFormatSaysHowTheInputWasRead(t *testing.T) {
+	testenv.Long(t)
 	sparse := clitest.ReadProjectFile(t, "cmd/gossip/internal/commands/study/testdata/sparse-column.csv")
 	t.Chdir(t.TempDir())
 	clitest.WriteFiles(t, map[string]string{"data.csv": sparse, "rtt.csv": roundTrips})

@@ -52,7 +52,8 @@ func startEndlessSweep(t *testing.T, args ...string) (run *exec.Cmd, nodes []rec
 	return run, nodes
 }
 
-func TestRunKeepsTheFinishedRunsIfANodeFails(t *testing.T) {
+func TestLongRunKeepsTheFinishedRunsIfANodeFails(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for signal, want := range map[syscall.Signal]exit.Report{
 		syscall.SIGKILL: {Code: exit.Failed, Error: "node 2 was killed by SIGKILL"},

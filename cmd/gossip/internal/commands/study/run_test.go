@@ -62,7 +62,7 @@ func realMetrics(t *testing.T, words ...string) map[string]float64 {
 // processes. The nodes form a line, and a message comes from node 1.
 func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 	t.Parallel()
-	for _, c := range testenv.Sample(8, []struct {
+	for _, c := range testenv.Sample(13, []struct {
 		fault    string // none: the simulator has the same result without it
 		coverage float64
 		after    float64 // seconds that the last delivery takes at least

@@ -11,10 +11,12 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
 	"gossip/internal/files/outfile"
+	"gossip/internal/test/testenv"
 )
 
 // simulate overwrites neither a file that it reads nor another one that it writes.
-func TestTargetsOfSimulate(t *testing.T) {
+func TestLongTargetsOfSimulate(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	content := map[string]string{"s.toml": "num-nodes = 2\nruns = 2\nseed = 1\n", "v": "1\n2\n",
 		"g.txt": "1 2\n", "old.svg": "old"}

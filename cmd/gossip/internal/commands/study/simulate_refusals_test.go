@@ -26,7 +26,7 @@ func TestEveryFlagOfSimulateIsTakenOrRefusedWithAReason(t *testing.T) {
 		}
 	})
 
-	for _, f := range testenv.Sample(12, flags) {
+	for _, f := range testenv.Sample(30, flags) {
 		row, exists := netspec.SimulateRow(f.Name)
 		assert.True(t, exists || f.Name == "scenario", "--%s has no row", f.Name)
 

@@ -12,11 +12,13 @@ import (
 
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/exit"
+	"gossip/internal/test/testenv"
 )
 
 func hashOf(content string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(content))) }
 
-func TestResultsRepeat(t *testing.T) {
+func TestLongResultsRepeat(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	clitest.WriteFiles(t, map[string]string{"my net.csv": "from,to,latency\nNew York,Paris,40\nParis,Rome,9\n",
 		"rtt.csv": ",a,b\na,2,30\nb,30,4\n", "values.txt": "1\n2\n3\n4\n"})
@@ -62,7 +64,8 @@ func TestNotesRepeatInAnotherDirectory(t *testing.T) {
 	assert.Equal(t, first, again)
 }
 
-func TestRepeatingChecksTheInputs(t *testing.T) {
+func TestLongRepeatingChecksTheInputs(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	const graph = "1 2\n2 3\n"
 	require.NoError(t, os.Mkdir("dir", 0o700))

@@ -40,7 +40,8 @@ func TestRowsMergeAndRepeat(t *testing.T) {
 	}
 }
 
-func TestAMergeNeedsWhatTheShardsMeasured(t *testing.T) {
+func TestLongAMergeNeedsWhatTheShardsMeasured(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	const sweep = "-n 10 --runs 2 --seed 1 "
 	for _, c := range []struct{ shards, merge, want string }{
