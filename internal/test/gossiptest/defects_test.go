@@ -13,7 +13,6 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/plugin/protocol/aggregate"
 	"gossip/internal/plugin/protocol/epidemic"
-	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -187,8 +186,7 @@ func (forgetful) Receive(gossip.MemberEnv, gossip.NodeID, *gossip.Packet) {}
 
 func (f forgetful) LinkFailed(gossip.MemberEnv, gossip.NodeID) { f.PeerList = nil }
 
-func TestLongDefectiveMembershipsAreRejected(t *testing.T) {
-	testenv.Long(t)
+func TestDefectiveMembershipsAreRejected(t *testing.T) {
 	failures := func(row gossip.MembershipInfo, checkName string) string {
 		return failuresOf(t, membershipSuite(row, epidemic.AntiEntropy, nil), checkName)
 	}

@@ -9,7 +9,6 @@ import (
 
 	"gossip/internal/study/scenario"
 	"gossip/internal/test/partstest"
-	"gossip/internal/test/testenv"
 	"gossip/protocol"
 )
 
@@ -70,8 +69,7 @@ func failuresOfCollector(t *testing.T, checkName string, initial collector, inte
 	return failuresOf(t, protocolSuite(row, nil), checkName)
 }
 
-func TestLongMistakesWithPartsAreNoticed(t *testing.T) {
-	testenv.Long(t)
+func TestMistakesWithPartsAreNoticed(t *testing.T) {
 	for name, c := range map[string]struct {
 		check, want string
 		needed      int
@@ -127,8 +125,7 @@ func TestLongMistakesWithPartsAreNoticed(t *testing.T) {
 }
 
 // A protocol with cycles may keep sending control packets, but no parts.
-func TestLongPartsThatAreCutForEverAreNoticed(t *testing.T) {
-	testenv.Long(t)
+func TestPartsThatAreCutForEverAreNoticed(t *testing.T) {
 	answer := func(_ *collector, e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 		i, _ := e.Deliver(p.Part)
 		if p.Part.Index() == 0 && from+e.ID() == 3 { // only between nodes 1 and 2, which keeps the test short
