@@ -25,6 +25,9 @@ BUILDVCS = $(if $(shell git rev-parse HEAD 2>/dev/null),auto,false)
 # COUNT=1 bypasses Go's test cache. make lint runs all of vet, so the tests need not run a part of it.
 TEST = $(RELEASE_GO) test -vet=off$(if $(COUNT), -count=$(COUNT))
 
+# A test that -run selects takes all its cases, where make test takes a sample.
+ALL_CASES = -run . -skip '^TestLong'
+
 # The portable packages only compute, and also compile for the browser. The others use processes and sockets.
 PORTABLE_PACKAGES = $(patsubst %,./internal/%/...,sim plugin study web core files model base) ./topology/...
 PROCESS_PACKAGES = ./cmd/... $(patsubst %,./internal/%/...,cluster judge live real test) ./protocol/... ./scripts/...
@@ -32,7 +35,10 @@ PROCESS_PACKAGES = ./cmd/... $(patsubst %,./internal/%/...,cluster judge live re
 STATICCHECK = honnef.co/go/tools/cmd/staticcheck
 E2E_PACKAGE = ./internal/test/e2e
 LONG_PACKAGES = $(sort $(dir $(shell grep -rl --include '*_test.go' '^func TestLong' .)))
-SAMPLING_PACKAGES = $(sort $(dir $(shell grep -rlE --include '*_test.go' 'testenv\.(Sample|IsSelected)' .)))
+
+# The commands have scripts that make test ends early. Other packages take their samples with package testenv.
+SAMPLING_FILES = $(shell grep -rlE --include '*_test.go' --exclude-dir cmd 'testenv\.(Sample|IsSelected)' .)
+SAMPLING_PACKAGES = ./cmd/... $(sort $(dir $(SAMPLING_FILES)))
 
 .PHONY: build
 build: ## build bin/gossip, and bin/gossip-node, with which nodes use less memory
@@ -52,11 +58,10 @@ test-processes:
 test-portable:
 	$(TEST) $(PORTABLE_PACKAGES)
 
-# A test that -run selects takes all its cases, where make test takes a sample.
 # The long end-to-end tests run alone, because they build many programs. The target build fills Go's cache for them.
 .PHONY: test-long
 test-long: build ## run all cases, and the long tests: browser, Nomad, papers, chaos, installation, the manual
-	$(TEST) -run . -skip '^TestLong' ./cmd/... $(SAMPLING_PACKAGES)
+	$(TEST) $(ALL_CASES) $(SAMPLING_PACKAGES)
 	$(TEST) -timeout 30m -run '^TestLong' $(E2E_PACKAGE)
 	$(TEST) -timeout 30m -parallel 8 -run '^TestLong' $(filter-out $(E2E_PACKAGE)/,$(LONG_PACKAGES))
 
@@ -126,7 +131,7 @@ fmt: ## format the sources
 
 .PHONY: cover
 cover: ## report the test coverage of each package
-	$(TEST) -cover ./...
+	$(TEST) $(ALL_CASES) -cover ./...
 
 .PHONY: bench
 bench: build ## write the figures of doc/reference/measurements.md and the README from one run; takes 15 to 25 minutes

@@ -42,5 +42,5 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      # The Linux job runs make test. This one checks that all tests also pass without the flags of the Makefile.
+      # The Linux job runs make test. This one checks that its tests also pass without the flags of the Makefile.
       - run: go test ./...

@@ -51,7 +51,7 @@ func TestMakeTestAddsOnlyBuildFlags(t *testing.T) {
 func TestCIAlsoRunsPlainGoTest(t *testing.T) {
 	t.Parallel()
 	assert.Contains(t, clitest.ReadProjectFile(t, ".ci/run"),
-		`make test-processes TEST="go test -count=1 -exec '$PWD/.ci/as-plain-user'"`)
+		`make test-processes TEST="go test -count=1 \$(ALL_CASES) -exec '$PWD/.ci/as-plain-user'"`)
 	assert.Contains(t, clitest.ReadProjectFile(t, ".github/workflows/ci.yml"), "- run: go test ./...\n")
 }
 

@@ -18,8 +18,9 @@ func Long(t testing.TB) {
 	}
 }
 
-// Cases splits the numbers from 0 to total-1 between two runs of one test, so that no case runs twice. When the test
-// runs by itself, it gets the numbers below quick. As a subtest of a long test, it gets the remaining numbers.
+// Cases splits the numbers from 0 to total-1 between two runs of one test. When the test runs by itself, it gets the
+// numbers below quick. As a subtest of a long test, it gets the remaining numbers. So a test that calls Cases, also
+// through the conformance suite, must not become a long test itself: nothing would run its quick cases.
 func Cases(t testing.TB, quick, total int) (numbers []int) {
 	split := min(quick, total)
 	from, to := 0, split
