@@ -99,5 +99,5 @@ var static = gossip.MembershipInfo{
 	Name:    Static,
 	Summary: "fixed peers from the topology, without failure detection",
 	Doc:     "A node's peers are its neighbors in the topology. Dead peers are not replaced.",
-	Source:  "the Python program gossip-network-example",
+	Source:  "the Python program jyscao/gossip-network-example",
 }

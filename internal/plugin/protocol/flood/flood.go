@@ -15,9 +15,10 @@ Each message carries a relay limit R, set with send-message --relays. A node acc
 times from each peer and sends it at most R times to each peer. It forwards every copy that it accepts to
 all peers except the sender, so each node records R x degree paths.
 
-Difference from the Python program: when a link comes up, its two nodes fetch the messages that they have
-missed. A note says if the coverage depends on that. The protocol probabilistic floods without this rule.`[1:],
-	Source:   "the Python program gossip-network-example",
+Difference from jyscao/gossip-network-example, the Python program that gossip descends from: when a link comes
+up, its two nodes fetch the messages that they have missed. A note says if the coverage depends on that. The
+protocol probabilistic floods without this rule.`[1:],
+	Source:   "the Python program jyscao/gossip-network-example",
 	Reliable: true,
 	Prepare:  prepare,
 }, gossip.Extension{RelaysDuplicates: true})
