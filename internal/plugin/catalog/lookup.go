@@ -40,7 +40,7 @@ func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 
 	if m, err := LookupMembership(name); err == nil {
 		return info, problem.Usagef("%s is a membership, and not a protocol that spreads messages", m.Name).
-			WithHint("use --membership " + m.Name)
+			WithHint("use --membership " + m.Name + "; see gossip describe-membership " + m.Name)
 	}
 	if HasObserver(name) {
 		return info, problem.Usagef("%s is an observer, and not a protocol that spreads messages", name).
