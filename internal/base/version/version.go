@@ -11,7 +11,7 @@ import (
 )
 
 // Number is the version of gossip. Nodes tell it to each other.
-const Number = "0.4.0"
+const Number = "0.5.0"
 
 // Build describes the build of a program. Its fields are the JSON output of the command "gossip version".
 type Build struct {
