@@ -49,7 +49,7 @@ func (b *bench) headline(context.Context) (string, error) {
 	}
 
 	if seconds := value(simulationSeconds, "dedup"); !math.IsNaN(seconds) {
-		items += listItem("The simulator spreads a message through %s nodes in %s s (one run of `dedup`).",
+		items += listItem("The simulator spreads a message through %s nodes in %s s (protocol `dedup`, `--runs 1`).",
 			text.Thousands(b.sizes.simulated), number(seconds, 2))
 	}
 
