@@ -154,14 +154,23 @@ func notRunning(format string, args ...any) *problem.Error {
 	return problem.Newf(problem.NotRunning, format, args...).Offer("to start it", "start-network")
 }
 
-// Reload opens the network again with its current record. If the network was stopped, the error is NotRunning, even
-// if a new network of that name runs.
+// Reload opens the network again with its current record. If the network was stopped or is being stopped, the error is
+// NotRunning, even if a new network of that name runs. No other error means that the network has ended.
 func (n *Network) Reload() (*Network, error) {
 	now, err := n.stateDir.Open(n.record.Network)
-	if err == nil && now.record.StartID != n.record.StartID {
+	if err == nil && (now.record.Stopping || now.record.StartID != n.record.StartID) {
 		return nil, n.endedError("was stopped while this command was running")
 	}
 	return now, err
+}
+
+// CheckRunning returns the NotRunning error of Reload, or nil. A wait that has lost nodes calls it before it reports a
+// result. A stop is recorded before it ends any node, so this check sees each stop that has ended one of them.
+func (n *Network) CheckRunning() error {
+	if _, err := n.Reload(); errors.Is(err, problem.NotRunning) {
+		return err
+	}
+	return nil
 }
 
 // HasEnded reports whether the network has ended. Call it after Reload has failed, and pass that failure as openErr.
@@ -174,9 +183,13 @@ func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	}
 
 	now, err := n.stateDir.read(n.record.Network)
-	if err != nil {
+	if errors.Is(err, fs.ErrNotExist) {
 		return true, nil
 	}
+	if err != nil {
+		now = n // a state file that cannot be read proves nothing, so the known processes decide
+	}
+
 	wasReplaced := now.record.StartID != n.record.StartID
 	if wasReplaced || now.record.WasStopped() {
 		return true, nil

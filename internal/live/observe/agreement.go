@@ -61,6 +61,12 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 		}
 	}
 
+	if len(replies) < len(nodes) { // during a stop, the last nodes would seem to agree
+		if err := network.CheckRunning(); err != nil {
+			return nil, a, err
+		}
+	}
+
 	switch {
 	case ctx.Err() != nil:
 		return nil, a, context.Cause(ctx)

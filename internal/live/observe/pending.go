@@ -2,9 +2,11 @@ package observe
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
+	"gossip/internal/base/problem"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster"
 )
@@ -19,14 +21,14 @@ type Surveyor interface {
 }
 
 // AwaitNonePending polls the nodes until the duration calm has passed without any node having messages pending (see
-// wire.Status.Pending). It also returns if the network cannot be queried, or if ctx ends.
+// wire.Status.Pending). It also returns if the network or ctx ends.
 func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
 	const interval = time.Second // long, because each poll adds to the CPU time that gossip bench reports
 
 	calmSince := time.Now()
 	for time.Since(calmSince) < calm && wait.Sleep(ctx, interval) {
 		nodes, err := network.Nodes(ctx)
-		if err != nil {
+		if errors.Is(err, problem.NotRunning) {
 			return
 		}
 		if slices.ContainsFunc(nodes, isPending) {

@@ -144,7 +144,7 @@ func (t *Traced) Notes() (notes note.List) {
 		notes.Add(note.Newf("%s alive but not responding, and counted as not reached", text.NodesAre(t.Unanswered)))
 	}
 	if len(t.Dead) > 0 {
-		notes.Add(note.Newf("%s dead and not counted", text.NodesAre(t.Dead)))
+		notes.Add(deadNote(t.Dead))
 	}
 	if t.FromFirstArrival {
 		notes.Add(note.Newf("the origin's clock offset is unknown, so times are relative to the first arrival"))

@@ -75,6 +75,7 @@ type Waiter struct {
 	note    func(note.Note) // see OriginOptions.Note
 
 	byzantine []int // the live Byzantine nodes, which are not among the clients
+	dead      []int // the nodes that were dead before the wait
 
 	// awaitsTimers says that Timeout counts from the last time that a node had messages pending.
 	awaitsTimers bool
@@ -86,10 +87,17 @@ func newWaiter(ctx context.Context, network *cluster.Network, origin int, o Orig
 		return nil, err
 	}
 	if len(dead) > 0 {
-		o.Note(note.Newf("%s dead and not counted", text.NodesAre(dead)))
+		o.Note(deadNote(dead))
 	}
 
-	w := &Waiter{WaitOptions: *o.Wait, topic: o.Topic, network: network, clocks: network.Clocks(ctx), note: o.Note}
+	w := &Waiter{
+		WaitOptions: *o.Wait,
+		topic:       o.Topic,
+		network:     network,
+		clocks:      network.Clocks(ctx),
+		note:        o.Note,
+		dead:        dead,
+	}
 	rec := network.Record()
 	if w.Patient {
 		w.adaptTimeout(rec)
@@ -120,6 +128,9 @@ func newWaiter(ctx context.Context, network *cluster.Network, origin int, o Orig
 	}
 	return w, nil
 }
+
+// deadNote names the nodes that a result leaves out because their processes have ended.
+func deadNote(dead []int) note.Note { return note.Newf("%s dead and not counted", text.NodesAre(dead)) }
 
 // adaptTimeout adapts the default timeout to the protocol of a network; see WaitOptions.Patient.
 func (w *Waiter) adaptTimeout(rec record.Network) {
@@ -162,6 +173,7 @@ type tally struct {
 	reached     []int           // the nodes that have the messages
 	times       []time.Duration // how long each of the reached nodes took
 	lacking     []int           // the nodes that lacked messages at the end of the wait
+	ended       []int           // the nodes that have ended before they reported the messages
 	unreachable []int           // the nodes whose host does not respond
 
 	cutOff         []int          // the nodes that had no path when paths were checked
@@ -178,6 +190,7 @@ func (t *tally) add(r reply[time.Duration]) {
 		t.times = append(t.times, r.value)
 	case errNodeEnded:
 		t.live--
+		t.ended = append(t.ended, r.node)
 	case errUnreachable:
 		t.unreachable = append(t.unreachable, r.node)
 	default: // the wait has ended
@@ -190,14 +203,21 @@ func (t *tally) add(r reply[time.Duration]) {
 func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, error) {
 	t := w.collect(ctx, wanted)
 	reached := len(t.reached)
-	result := &Spread{
-		Reached:   reached,
-		Nodes:     t.live,
-		Coverage:  spread.Coverage(reached, t.live),
-		Byzantine: w.byzantine,
-		topic:     w.topic,
+
+	// Dead nodes lower the goal, but not if the whole network has ended.
+	all := len(w.clients) + len(w.dead)
+	if reached < w.Coverage.Of(all) {
+		if err := w.network.CheckRunning(); err != nil {
+			result := w.newSpread(reached, len(w.clients))
+			return result, problem.Wrap(err, "reached only %d of %s", reached, text.Amount(result.Nodes, result.noun()))
+		}
+	}
+	if len(t.ended) > 0 {
+		slices.Sort(t.ended)
+		w.note(deadNote(t.ended))
 	}
 
+	result := w.newSpread(reached, t.live)
 	enough := w.Coverage.Of(t.live)
 	switch {
 	case t.live > 0 && reached >= enough:
@@ -219,6 +239,16 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		return result, w.unattainableError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffAdvice)
 	}
 	return result, w.timeoutError(ctx, result, t, wanted)
+}
+
+func (w *Waiter) newSpread(reached, nodes int) *Spread {
+	return &Spread{
+		Reached:   reached,
+		Nodes:     nodes,
+		Coverage:  spread.Coverage(reached, nodes),
+		Byzantine: w.byzantine,
+		topic:     w.topic,
+	}
 }
 
 // collect gathers the replies of the nodes until enough nodes have the messages, the goal has become unattainable,
@@ -289,10 +319,9 @@ func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (contex
 	tasks.Go(func() {
 		defer cancel()
 		// AwaitNonePending calls Network.Nodes, which modifies its receiver. Other goroutines read w.network, so this
-		// one opens a copy.
-		if network, err := w.network.Reload(); err == nil {
-			AwaitNonePending(ctx, network, w.Timeout)
-		}
+		// one uses a copy.
+		network := *w.network
+		AwaitNonePending(ctx, &network, w.Timeout)
 	})
 	return ctx, cancel
 }
@@ -323,12 +352,17 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 			return 0, ctx.Err()
 		}
 		network, err := w.network.Reload()
-		if err != nil || !network.Alive(id) {
+		switch {
+		case errors.Is(err, problem.NotRunning):
 			return 0, errNodeEnded
-		}
-		if network.Unreachable(id) {
+		case err != nil: // nothing is known about the node, for example because no file descriptor is free
+			c = nil
+		case !network.Alive(id):
+			return 0, errNodeEnded
+		case network.Unreachable(id):
 			return 0, errUnreachable
+		default:
+			c, _ = network.Dial(ctx, id) // after an error, c is nil and the loop tries again
 		}
-		c, _ = network.Dial(ctx, id) // after an error, c is nil and the loop tries again
 	}
 }

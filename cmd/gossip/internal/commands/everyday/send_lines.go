@@ -8,7 +8,6 @@ import (
 
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
-	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/live/load"
@@ -39,7 +38,7 @@ func runSendLines(ctx context.Context, c *running.Command, to int, opts observe.
 		Topic:    opts.Topic,
 		IsUrgent: opts.IsUrgent,
 		Wait:     opts.Wait,
-		Note:     func(n note.Note) { c.PrintNotes(n) },
+		Note:     printWaitNote(c),
 		Refused:  l.reportRefusal,
 		Sent:     l.printSummary,
 		Shown: func(accepted, perSecond int) {

@@ -142,7 +142,7 @@ func runSendMessage(ctx context.Context, c *running.Command, node int, text stri
 
 	noteIgnoredRelays(c, network.Record(), opts.Relays)
 
-	opts.Note = func(n note.Note) { c.PrintNotes(n) }
+	opts.Note = printWaitNote(c)
 	// The acceptance is printed at once, because the wait that follows may be long.
 	opts.Accepted = func(holders int) error {
 		defer netprint.NoteHolders(c, network.Record(), node, holders, "the message") // the warning follows the result
@@ -163,4 +163,12 @@ func runSendMessage(ctx context.Context, c *running.Command, node int, text stri
 		return err
 	}
 	return publishErr
+}
+
+// printWaitNote returns a function that prints a note in place of the line that shows the progress of a wait.
+func printWaitNote(c *running.Command) func(note.Note) {
+	return func(n note.Note) {
+		c.EraseProgress()
+		c.PrintNotes(n)
+	}
 }
