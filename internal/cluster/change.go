@@ -190,7 +190,7 @@ func (n *Network) changePeers(ctx context.Context, next record.Network, ids []in
 
 	changed, err = n.informAndWait(ctx, ids)
 	if err == nil {
-		n.awaitMeshes(ctx)
+		n.AwaitMeshes(ctx)
 	}
 	return changed || differs, err
 }

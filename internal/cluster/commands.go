@@ -1,6 +1,11 @@
 package cluster
 
-import "gossip/internal/base/problem"
+import (
+	"strings"
+
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
+)
 
 // This file has the commands that several hints offer.
 
@@ -18,3 +23,6 @@ func resumeCommand() problem.Command {
 func resumeAsideCommand(purpose, network string) problem.Command {
 	return problem.NewCommand(purpose, "start-network", "--resume", "--ports-origin", 0).On(network)
 }
+
+// nodeList writes ascending IDs as one argument of a command, such as 3,5..8.
+func nodeList(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }

@@ -141,7 +141,7 @@ func (n *Network) RunFaultsWithNotice(ctx context.Context, line fault.Timeline, 
 
 	n.awaitRestarted(ctx, before)
 	if line.HasEffect(fault.ReopensLinks) {
-		n.awaitMeshes(ctx)
+		n.AwaitMeshes(ctx)
 	}
 	return nil
 }

@@ -42,7 +42,7 @@ func (n *Network) Heal(ctx context.Context, words ...string) ([]record.Fault, er
 	if err == nil {
 		n.awaitRestarted(ctx, before)
 		n.AwaitRestartedData(ctx, before)
-		n.awaitMeshes(ctx)
+		n.AwaitMeshes(ctx)
 	}
 	return healed, err
 }

@@ -9,9 +9,9 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// awaitMeshes waits after a start or a change until the nodes have grafted the peers that they need, see
-// protocol.Settler. A timeout is not an error, because faults can prevent a graft, and the nodes keep trying.
-func (n *Network) awaitMeshes(ctx context.Context) {
+// AwaitMeshes waits after a start or a change until the nodes have grafted the peers that they need, see
+// protocol.Settler. A timeout gets only a warning, because faults can prevent a graft, and the nodes keep trying.
+func (n *Network) AwaitMeshes(ctx context.Context) {
 	meshTime := n.record.MeshTime()
 	if meshTime == 0 {
 		return // the protocol has no mesh
@@ -21,9 +21,19 @@ func (n *Network) awaitMeshes(ctx context.Context) {
 	const maxTimeout = 30 * time.Second
 	latency := n.record.LongestLatency()
 	timeout := min(linkTime+meshTime+3*latency, maxTimeout)
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	waiting, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
+	n.awaitGrafts(waiting)
+	if waiting.Err() != nil && ctx.Err() == nil {
+		n.stateDir.warnf("not all meshes have formed within %v, so a message that is sent now may miss nodes",
+			timeout.Round(time.Second))
+	}
+	wait.Sleep(waiting, latency) // the last graft that a node has sent may still be on its way
+}
+
+// awaitGrafts waits until each node that can reply has its links and has sent its grafts, or until ctx ends.
+func (n *Network) awaitGrafts(ctx context.Context) {
 	ids := n.record.IDs()
 	n.adopt(ctx, ids) // a link that a client has removed is not awaited
 	parallel.Each(n.record.Nodes, func(node record.Node) error {
@@ -34,5 +44,4 @@ func (n *Network) awaitMeshes(ctx context.Context) {
 			return !n.inspect(node).CanReply() || !n.snapshot(ctx, node).Status.Grafting
 		})
 	})
-	wait.Sleep(ctx, latency) // the last graft that a node has sent may still be on its way
 }

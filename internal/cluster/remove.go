@@ -116,7 +116,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 	if report.Loss, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
-	n.awaitMeshes(ctx)
+	n.AwaitMeshes(ctx)
 
 	report.NotInformed = slices.DeleteFunc(n.notInformed(), func(id int) bool {
 		return !slices.Contains(report.Neighbors, id)

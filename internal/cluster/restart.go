@@ -52,13 +52,13 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		report.MessagesLost = loss.MessagesLost
 		report.Unconfirmed = loss.Unconfirmed
 
-		ctx := context.WithoutCancel(ctx)
-		_ = n.awaitLinks(ctx, id, report.Peers) // a peer whose link is not up in time counts as stalled
+		finishing := context.WithoutCancel(ctx)
+		_ = n.awaitLinks(finishing, id, report.Peers) // a peer whose link is not up in time counts as stalled
 		node, _ := n.record.Node(id)
-		n.awaitSharedState(ctx, node)
-		n.awaitMeshes(ctx)
+		n.awaitSharedState(finishing, node)
+		n.AwaitMeshes(ctx)
 
-		info := n.snapshot(ctx, node)
+		info := n.snapshot(finishing, node)
 		report.Node = id
 		report.Addr = node.Addr
 		report.PID = node.PID

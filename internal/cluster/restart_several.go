@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -54,9 +53,8 @@ func (n *Network) restartOrder(ids []int) []int {
 
 // failedHandoverError says that the nodes in left are not restarted, because the handover of the node id has failed.
 func failedHandoverError(id int, left []int) error {
-	list := strings.ReplaceAll(text.Ranges(left), " ", "")
 	return problem.Newf(problem.Failed, "stopped before %s, because the handover of node %d failed",
 		text.Nodes(left), id).
 		Offer("further restarts may lose more, so check the links", "list-nodes").
-		Offer("to go on", "restart-node", list)
+		Offer("to go on", "restart-node", nodeList(left))
 }

@@ -89,7 +89,6 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	if err != nil {
 		return nil, nil, err
 	}
-	n.awaitMeshes(ctx)
 
 	if slices.ContainsFunc(n.record.Nodes, func(node record.Node) bool { return node.PendingTags != "" }) {
 		_, _ = n.sendPendingTags(ctx, n.record.IDs())

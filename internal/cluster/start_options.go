@@ -62,8 +62,6 @@ type StartOptions struct {
 	ReadyTimeout time.Duration
 	// Progress, unless nil, is called with the number of ready nodes each time it grows.
 	Progress func(ready, total int)
-	// HasOwnWarmup says that the caller decides how long the protocol may settle, so Start does not wait for meshes.
-	HasOwnWarmup bool
 
 	movesIfTaken bool // a resumed network gets free ports if its saved ports cannot be bound
 }

@@ -64,7 +64,7 @@ func (n *Network) changeTopics(ctx context.Context, target Target, topics []stri
 	})
 
 	if err == nil {
-		n.awaitMeshes(ctx)
+		n.AwaitMeshes(ctx)
 	}
 	return report, err
 }

@@ -25,6 +25,9 @@ func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
 	o.Graph = g
 	o.EndWithParent = true
 	started, err := home.Start(ctx, o)
+	if err == nil {
+		started.AwaitMeshes(ctx)
+	}
 	return load.ClusterNetwork{Network: started}, err
 }
 

@@ -139,7 +139,6 @@ func (p *processes) startOptions() cluster.StartOptions {
 		Graph:         p.Graph,
 		Spec:          p.spec,
 		EndWithParent: true,
-		HasOwnWarmup:  true,
 		Open:          p.options.Open,
 		Protocol:      p.Protocol.Info().Name,
 		Params:        param.ByName(p.Protocol.Settings()),

@@ -100,6 +100,7 @@ func runAddNode(ctx context.Context, c *running.Command, opts *addNodeOptions) e
 		opts.Seed = rand.Uint64N(netspec.RandomSeedLimit)
 	}
 
+	baseline := network.Baseline()
 	report, err := network.AddNode(ctx, opts.AddOptions)
 	if err != nil {
 		return err
@@ -110,7 +111,10 @@ func runAddNode(ctx context.Context, c *running.Command, opts *addNodeOptions) e
 	}
 	rec := network.Record()
 	noteMissingData(c, rec, report.Node.ID)
-	return c.PrintFor(rec, netprint.NewStartedNode(&rec, report.Node, report.Peers))
+	if err := c.PrintFor(rec, netprint.NewStartedNode(&rec, report.Node, report.Peers)); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
 }
 
 // noteMissingData says what a new node gets in place of the data that files gave to the other nodes.

@@ -13,6 +13,8 @@ import (
 	"gossip/cmd/gossip/internal/syntax"
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 )
 
 // NewConnect returns the command connect.
@@ -81,6 +83,8 @@ func runEdgeChange(ctx context.Context, c *running.Command, connect bool, a, b i
 	if connect {
 		change = network.Connect
 	}
+
+	baseline := network.Baseline()
 	report, err := change(ctx, a, b)
 	if err != nil {
 		return err
@@ -88,11 +92,20 @@ func runEdgeChange(ctx context.Context, c *running.Command, connect bool, a, b i
 
 	netprint.NoteDead(c, report.Dead)
 	netprint.NoteSplit(c, report.Components, report.Split)
+	if err := printEdge(c, network.Record(), report); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
+}
+
+func printEdge(c *running.Command, rec record.Network, report cluster.EdgeReport) error {
 	if c.WantsJSON() {
 		return c.PrintJSON(report)
 	}
-	p := c.PageFor(network.Record())
-	p.Printf("%s and %s are %s\n", p.FullName(a), p.FullName(b), edgeOutcome(connect, report.Changed))
+
+	p := c.PageFor(rec)
+	outcome := edgeOutcome(report.Connected, report.Changed)
+	p.Printf("%s and %s are %s\n", p.FullName(report.A), p.FullName(report.B), outcome)
 	return nil
 }
 

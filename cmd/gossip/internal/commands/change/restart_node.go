@@ -78,16 +78,21 @@ func runRestartNode(ctx context.Context, c *running.Command, ids []int) error {
 	}
 
 	c.Process.OnClosedPipe(nodecmd.PipeWaits) // restart all nodes even if nobody reads the output
+	baseline := network.Baseline()
 	var reports []cluster.RestartReport
 	restartErr := network.RestartNodes(ctx, ids, func(report cluster.RestartReport) {
 		reports = append(reports, report)
 		announceRestart(c, report, network.Record())
 	})
-	if len(reports) == 0 || !c.WantsJSON() {
-		return restartErr
+
+	var printErr error
+	if len(reports) > 0 && c.WantsJSON() {
+		printErr = c.PrintJSON(newRestartNodeResult(reports))
 	}
-	printErr := c.PrintJSON(newRestartNodeResult(reports))
-	return cmp.Or(restartErr, printErr)
+	if err := cmp.Or(restartErr, printErr); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
 }
 
 // announceRestart prints the line and the notes of one restart.

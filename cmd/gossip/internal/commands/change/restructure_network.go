@@ -56,6 +56,7 @@ func runRestructure(ctx context.Context, c *running.Command, given *netspec.Topo
 	if err != nil {
 		return err
 	}
+	baseline := network.Baseline()
 	report, err := network.Restructure(ctx, spec)
 	if err != nil {
 		return err
@@ -70,5 +71,8 @@ func runRestructure(ctx context.Context, c *running.Command, given *netspec.Topo
 		netprint.NoteDead(c, report.Dead)
 	}
 	netprint.NoteSplit(c, report.Components, len(report.Components) > 1)
-	return netprint.Nodes(c, report, network.Record(), "Restructured", "%s now has", report.Nodes)
+	if err := netprint.Nodes(c, report, network.Record(), "Restructured", "%s now has", report.Nodes); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
 }

@@ -97,6 +97,7 @@ func runSubscription(ctx context.Context, c *running.Command, subscribes bool, n
 		change = network.Subscribe
 	}
 	distinctTopics := slices.Compact(slices.Sorted(slices.Values(topics)))
+	baseline := network.Baseline()
 	report, err := change(ctx, target, distinctTopics)
 	if err != nil {
 		return err
@@ -106,7 +107,10 @@ func runSubscription(ctx context.Context, c *running.Command, subscribes bool, n
 		netprint.NoteRandomSeed(c, seed.Value)
 	}
 	netprint.NoteDead(c, report.Dead)
-	return c.PrintFor(rec, subscriptionResult{report, subscribes})
+	if err := c.PrintFor(rec, subscriptionResult{report, subscribes}); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
 }
 
 type subscriptionResult struct {

@@ -105,6 +105,7 @@ func runRemoveNode(ctx context.Context, c *running.Command, ids []int, opts clus
 	}
 
 	before := network.Record() // the result needs the colors of the nodes that are about to be removed
+	baseline := network.Baseline()
 	report, removeErr := network.RemoveNodes(ctx, ids, opts)
 	if len(report.Removed) == 0 {
 		return removeErr
@@ -113,7 +114,10 @@ func runRemoveNode(ctx context.Context, c *running.Command, ids []int, opts clus
 	printErr := c.PrintFor(before, newRemoveNodeResult(report, opts))
 	noteRemovedData(c, report, network, before)
 	noteRemoval(c, report)
-	return cmp.Or(removeErr, printErr)
+	if err := cmp.Or(removeErr, printErr); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
 }
 
 func newRemoveNodeResult(report cluster.Removals, opts cluster.RemoveOptions) removeNodeResult {

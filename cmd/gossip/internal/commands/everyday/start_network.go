@@ -1,7 +1,9 @@
 package everyday
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -38,6 +40,9 @@ random-regular with up to 3 peers per node. These are the main kinds; gossip hel
 
 [details]
 The command returns when every node responds and is linked to its peers. If the start fails, no process is left running.
+
+With gossipsub, the command then waits for the meshes. If Ctrl-C, --timeout or the death of a node disturbs that wait,
+the command fails, but the network keeps running.
 
 If the protocol is designed for more than 3 peers, the default topology has that many. --preset NAME chooses the
 topology, protocol and parameters of a real system; see gossip presets.
@@ -130,15 +135,8 @@ func runStartNetwork(ctx context.Context, c *running.Command, opts *startNetwork
 		c.UnlessJSON().Note("there was no network %q to resume, so this is a new one", c.Network)
 	}
 	opts.network.PrintNotes(c)
-	result := startNetworkResult{
-		ReadyMS: time.Since(opts.started).Milliseconds(),
-		FileIDs: opts.Graph.FileIDs(),
-		Preset:  opts.network.Preset.Name,
-	}
-	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
-		return err
-	}
-	return finishStart(ctx, c, opts, network)
+	result := startNetworkResult{FileIDs: opts.Graph.FileIDs(), Preset: opts.network.Preset.Name}
+	return finishStart(ctx, c, opts, network, result)
 }
 
 // runResume restarts a durable network.
@@ -183,37 +181,70 @@ func runResume(ctx context.Context, c *running.Command, opts *startNetworkOption
 		netprint.NoteDamage(c, d.Node, d.What)
 	}
 
-	result := startNetworkResult{ReadyMS: time.Since(opts.started).Milliseconds(), Damaged: damaged}
+	return finishStart(ctx, c, opts, network, startNetworkResult{Damaged: damaged})
+}
+
+// finishStart waits for the meshes, prints the result, and carries out --plot and --foreground.
+func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network,
+	result startNetworkResult) error {
+	timeoutErr := awaitMeshes(ctx, network, opts.ReadyTimeout)
+	result.ReadyMS = time.Since(opts.started).Milliseconds()
+	readyErr := cmp.Or(network.Confirm(ctx, nil), timeoutErr)
+	if errors.Is(readyErr, problem.NotRunning) {
+		return readyErr
+	}
+
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	return finishStart(ctx, c, opts, network)
+	plotErr := plotStarted(ctx, c, opts, network)
+	if !opts.foreground {
+		return cmp.Or(readyErr, plotErr)
+	}
+
+	for _, err := range []error{readyErr, plotErr} {
+		if err != nil && ctx.Err() == nil { // after Ctrl-C, the network does not keep running
+			c.Warn("%s", err.Error())
+		}
+	}
+	return stayInForeground(ctx, c, network)
 }
 
-// finishStart carries out --plot and --foreground.
-func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network) error {
-	var plotErr error
-	if opts.Graph == nil && opts.plotFile.Path != "" { // a resume generates no graph
-		opts.Graph, _, plotErr = network.Graph(ctx)
-	}
-	if plotErr == nil {
-		plotErr = opts.plotFile.Save(c, network.Record(), opts.Graph, render.Options{Warn: c.WarnOnce})
+// awaitMeshes waits for the meshes of a new network. It fails if that takes longer than timeout, unless timeout is 0.
+func awaitMeshes(ctx context.Context, network *cluster.Network, timeout time.Duration) error {
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
 	}
 
-	if plotErr != nil {
-		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
-		plotErr = problem.WithHint(plotErr, "the command plot draws the running network")
-	} else if opts.plotFile.Path != "" {
+	network.AwaitMeshes(ctx)
+	if ctx.Err() != context.DeadlineExceeded {
+		return nil
+	}
+	return problem.Newf(problem.TimedOut, "the network is running, but its meshes have not formed within %v", timeout).
+		WithHint("they keep forming; a message that is sent now may miss nodes").
+		WithCommand(cluster.StopCommand("to stop the network", network.Record().Network))
+}
+
+// plotStarted carries out --plot.
+func plotStarted(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network) error {
+	var err error
+	if opts.Graph == nil && opts.plotFile.Path != "" { // a resume generates no graph
+		opts.Graph, _, err = network.Graph(ctx)
+	}
+	if err == nil {
+		err = opts.plotFile.Save(c, network.Record(), opts.Graph, render.Options{Warn: c.WarnOnce})
+	}
+	if err != nil {
+		err = fmt.Errorf("the network is running, but the plot could not be written: %w", err)
+		return problem.WithHint(err, "the command plot draws the running network")
+	}
+
+	if opts.plotFile.Path != "" {
 		c.NoteWritten("the graph", opts.plotFile.Path)
 	}
-
-	if opts.foreground {
-		if plotErr != nil {
-			c.Warn("%s", plotErr.Error())
-		}
-		return stayInForeground(ctx, c, network)
-	}
-	return plotErr
+	return nil
 }
 
 // readyProgress returns a function that shows how many nodes are ready.

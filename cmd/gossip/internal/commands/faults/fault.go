@@ -80,7 +80,6 @@ If you give both a FAULT and link settings, --for clears only the FAULT.
 	return cmd
 }
 
-// runFault applies the given link settings, and then injects the faults of the plan on schedule.
 func runFault(ctx context.Context, c *running.Command, opts faultOptions, plan fault.Plan) error {
 	c.Process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.Open()
@@ -93,6 +92,16 @@ func runFault(ctx context.Context, c *running.Command, opts faultOptions, plan f
 	release := running.HoldSignals() // an interrupted command must clear the faults that it has injected
 	defer release()
 
+	baseline := network.Baseline()
+	if err := inject(ctx, c, network, opts, plan); err != nil {
+		return err
+	}
+	return network.Confirm(ctx, baseline)
+}
+
+// inject applies the given link settings, and then injects the faults of the plan on schedule.
+func inject(ctx context.Context, c *running.Command, network *cluster.Network, opts faultOptions,
+	plan fault.Plan) error {
 	seed := opts.seed.Value
 	if plan == nil {
 		return setLinks(ctx, c, network, opts.links, seed, opts.length)

@@ -12,6 +12,7 @@ import (
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/note"
+	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
@@ -48,13 +49,21 @@ name the setting, as in gossip heal latency.
 
 			release := running.HoldSignals() // the change must not be left incomplete
 			defer release()
+
+			baseline := network.Baseline()
 			healed, err := network.Heal(cmd.Context(), names...)
 			printErr := c.Print(netprint.NewFaultList(network.Record(), healed...))
 			noteUncovered(c, network.Record(), healed)
 			if err == nil && (len(names) == 0 || healed == nil) {
 				reportRemaining(c, network.Record().Faults, healed)
 			}
-			noteDeadWithoutFault(c, network)
+
+			if err == nil {
+				err = network.Confirm(cmd.Context(), baseline)
+			}
+			if !errors.Is(err, problem.NotRunning) {
+				noteDeadWithoutFault(c, network)
+			}
 			return errors.Join(err, printErr)
 		},
 	}
