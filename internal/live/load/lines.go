@@ -78,6 +78,10 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 		begun:       time.Now(),
 		sent:        Sent{Node: node, Topic: o.Topic, IsUrgent: o.IsUrgent},
 	}
+	if waiter != nil {
+		s.retained.retain = network.Record().NodeSettings().Retain
+	}
+
 	origin := Origin{Network: network, Node: node, pid: first.Identity().PID}
 	s.sender = resender{redial: origin.redial, answered: s.noteReply}
 	streamErr := s.sender.run(ctx, first, s.read(reading, in))
@@ -98,7 +102,16 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 	}
 	defer last.Close()
 
-	sent.Spread, err = sent.Wait(ctx, waiter, last)
+	awaited := sent
+	if s.retained.retain > 0 {
+		awaited = s.retained.checkable(sent, timeAt(ctx, network, node))
+	}
+	if awaited.Accepted < sent.Accepted {
+		o.Note(s.retained.uncheckedNote(sent.Accepted))
+	}
+	if awaited.Accepted > 0 {
+		sent.Spread, err = awaited.Wait(ctx, waiter, last)
+	}
 	return sent, err
 }
 
@@ -134,6 +147,7 @@ type lineStream struct {
 	begun      time.Time
 	progressAt time.Time // when progress was last reported; zero before the first report
 	sent       Sent
+	retained   retainedMessages
 }
 
 // endError returns why the stream ended early, or nil if all lines were read and answered. err is the result of
@@ -236,6 +250,7 @@ func (s *lineStream) noteReply(line client.PublishRequest, reply wire.PostReply,
 	}
 	s.sent.FirstID = cmp.Or(s.sent.FirstID, reply.ID)
 	s.sent.LastID = reply.ID
+	s.retained.add(reply.ID)
 
 	now := time.Now()
 	if now.Sub(cmp.Or(s.progressAt, s.begun)) > progressInterval {

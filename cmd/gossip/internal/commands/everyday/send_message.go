@@ -30,14 +30,15 @@ TEXT is any UTF-8 text of up to 1 MiB. Put -- before a text that looks like a fl
 
 With --wait, the command reports how long the message took to reach all live nodes, or the fraction of them that
 --coverage gives. The default --timeout is extended for a long latency and for protocols with long timers. If a fault
-has cut off too many nodes, the command fails at once, unless the fault has an end time or you give --timeout.
+has cut off too many nodes, the command fails at once, unless the fault has an end time or you give --timeout. A node
+that dies without the message is named, and no longer counts.
 
 With --relays R, each node may forward the message R times to each peer, so it arrives by R times as many paths.
 This applies to flood, the default protocol.
 
 If TEXT is -, each line of standard input is sent as a message, and blank lines are skipped. If a line cannot be sent,
 the other lines are still sent, and the exit code is 1. No line is lost or repeated if restart-node
-restarts NODE meanwhile.
+restarts NODE meanwhile. In a network with --retain, --wait checks only the messages that have not expired.
 
 With --topic, only the nodes that subscribe to the topic store and forward the message, and --wait counts only them;
 see gossip help subscribe.
