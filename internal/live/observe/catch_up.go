@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/note"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
 	"gossip/internal/plugin/catalog"
@@ -15,19 +17,40 @@ import (
 // figures. It returns when the catch-up began, and the nodes that got the message only by it. nodes has the status of
 // the network's nodes.
 func (t *Traced) DropCatchUp(rec record.Network, nodes []cluster.NodeInfo) (start time.Duration, late []int) {
-	start = catchUpStart(*t, nodes, t.EntryNS(rec), longestWait(rec))
+	start = catchUpStart(*t, nodes, t.EntryNS(), longestWait(rec))
 	return start, dropArrivalsFrom(t, start)
 }
 
 // EntryNS returns a time just before the message entered the network, in Unix ns.
-func (t *Traced) EntryNS(rec record.Network) int64 {
-	arrivalNS := t.AcceptedNS
-	if len(t.Deliveries) > 0 {
-		arrivalNS += t.Deliveries[0].TimeNS
+func (t *Traced) EntryNS() int64 {
+	const margin = time.Millisecond // leaves a replay the time to show the first packet arriving
+	return t.AcceptedNS - int64(margin)
+}
+
+// MarkLateStarts sets StartedLater and Node.HasRefetched. nodes has the status of the network's nodes.
+func (t *Traced) MarkLateStarts(rec record.Network, nodes []cluster.NodeInfo) {
+	isLate := make(map[int]bool)
+	for _, node := range nodes {
+		isLate[node.ID] = t.clocks.Convert(node.ID, node.Status.StartedNS) > t.AcceptedNS
 	}
 
-	const margin = time.Millisecond // leaves a replay the time to show the first packet arriving
-	return SentNS(rec.CreatedNS, t.AcceptedNS, arrivalNS) - int64(margin)
+	for i, node := range t.Live {
+		if !isLate[node.ID] {
+			continue
+		}
+		t.StartedLater = append(t.StartedLater, node.ID)
+
+		recorded, _ := rec.Node(node.ID)
+		isFirstProcess := recorded.Starts == 1
+		knowsDelivery := isFirstProcess || rec.Durable // a journal keeps the delivery of an earlier process
+		t.Live[i].HasRefetched = len(node.Arrivals) > 0 && !knowsDelivery
+	}
+}
+
+// LateStartNote says what the figures of a message are worth if they count nodes of Traced.StartedLater.
+func LateStartNote(nodes []int) note.Note {
+	return note.Newf("%s started after the message was sent, so the figures may not be those of its first spread: "+
+		"a restart discards the duplicates, and a catch-up counts in the times", text.Nodes(nodes))
 }
 
 // noCatchUp stands for the start of a catch-up that did not happen.

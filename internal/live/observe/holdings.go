@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/cluster"
@@ -56,13 +57,18 @@ func StoreVersions(nodes []cluster.NodeInfo) map[int]StoreVersion {
 }
 
 // SentNS returns when a message entered the network that was created at createdNS. That is the time of the message,
-// unless a client of /RELAY has made up an earlier time than createdNS. It is then the time of an arrival. All times
-// are in Unix ns.
+// unless a client of /RELAY has made it up. It is then the time of an arrival. All times are in Unix ns.
 func SentNS(createdNS, messageNS, arrivalNS int64) int64 {
-	if messageNS < createdNS {
+	if isMadeUp(createdNS, messageNS, arrivalNS) {
 		return arrivalNS
 	}
 	return messageNS
+}
+
+// isMadeUp reports whether the time of a message is impossible: before the network existed, or after an arrival.
+func isMadeUp(createdNS, messageNS, arrivalNS int64) bool {
+	const clockTolerance = time.Minute
+	return messageNS < createdNS || messageNS > arrivalNS+int64(clockTolerance)
 }
 
 // List returns a part of the messages, newest first, and the number of all. stores is the result of StoreVersions. If

@@ -21,6 +21,10 @@ type Node struct {
 	IsOutsider   bool // the node does not subscribe to the topic, so the summary leaves it out
 	HoldsChanged bool // the node holds a text that a Byzantine node has changed
 	GotChanged   bool // the text was already changed when it was delivered to the node
+
+	// HasRefetched says that the node was restarted, and got the message afterward. An earlier process may have got it
+	// by another path. Only Traced.MarkLateStarts sets this field.
+	HasRefetched bool
 }
 
 // Delivery returns the first arrival at the node, if there is one.

@@ -32,8 +32,11 @@ type Traced struct {
 	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
 	Changed   []int `json:"changed,omitempty"`   // honest nodes that hold a changed text
 
-	// FromFirstArrival is true if the clock of the origin is unknown. AcceptedNS is then the time of the first
-	// arrival at any node.
+	// StartedLater lists the nodes whose process is younger than the message. Only MarkLateStarts sets this field.
+	StartedLater []int `json:"started_later,omitempty"`
+
+	// FromFirstArrival is true if the clock of the origin is unknown, or if a client has made up the time of the
+	// message (see SentNS). AcceptedNS is then the time of the first arrival at any node.
 	FromFirstArrival bool `json:"from_first_arrival,omitempty"`
 	// Clocks is only set if the network runs on several hosts.
 	Clocks *cluster.Clocks `json:"clocks,omitempty"`
@@ -49,9 +52,10 @@ type Traced struct {
 
 	Live            []Node `json:"-"` // what each live node knows
 	names           nodename.Table
-	outsiders       []int // live nodes that have the message, but do not subscribe to its topic
-	silentOutsiders []int // live nodes that do not reply, and do not subscribe to the topic
-	isScheduled     bool  // see schedulerChoosesPaths
+	clocks          *cluster.Clocks // unlike Clocks, also set for a single host
+	outsiders       []int           // live nodes that have the message, but do not subscribe to its topic
+	silentOutsiders []int           // live nodes that do not reply, and do not subscribe to the topic
+	isScheduled     bool            // see schedulerChoosesPaths
 }
 
 // Trace asks every live node for one message. The query is the ID or the text of the message; "" selects the latest
@@ -62,8 +66,8 @@ func Trace(ctx context.Context, network *cluster.Network, query string) (Traced,
 		return Traced{}, ctx.Err()
 	}
 
-	t, err := newTraced(query, replies, dead, network.Clocks(ctx))
 	rec := network.Record()
+	t, err := newTraced(query, replies, dead, network.Clocks(ctx), rec.CreatedNS)
 	t.names = rec.Names()
 	t.NodeNames = t.names.ByID()
 	t.IDsInFile = t.names.IDsInFile()
@@ -147,7 +151,10 @@ func (t *Traced) Notes() (notes note.List) {
 		notes.Add(deadNote(t.Dead))
 	}
 	if t.FromFirstArrival {
-		notes.Add(note.Newf("the origin's clock offset is unknown, so times are relative to the first arrival"))
+		notes.Add(note.Newf("the time of sending is unknown, so times are relative to the first arrival"))
+	}
+	if len(t.StartedLater) > 0 {
+		notes.Add(LateStartNote(t.StartedLater))
 	}
 	if detours, applies := t.detourNote(); applies {
 		notes.Add(detours)
@@ -212,26 +219,29 @@ func TraceAt(ctx context.Context, c *client.Client, accepted wire.PostReply) (No
 	return newNode(r, message, func(ns int64) int64 { return ns - acceptedNS }), nil
 }
 
-// newTraced finds the message in the replies, and summarizes how it spread.
+// newTraced finds the message in the replies, and summarizes how it spread. See SentNS for createdNS.
 func newTraced(query string, replies []reply[wire.TraceReply], dead []int,
-	clocks *cluster.Clocks) (Traced, error) {
+	clocks *cluster.Clocks, createdNS int64) (Traced, error) {
 	message, err := findMessage(query, replies)
 	if err != nil {
 		return Traced{}, err
 	}
 
 	t := Traced{
-		ID:               message.ID,
-		Text:             message.Text,
-		Topic:            message.Topic,
-		IsUrgent:         message.IsUrgent,
-		AcceptedNS:       clocks.Convert(message.Origin, message.TimeNS),
-		Unanswered:       []int{},
-		Dead:             text.OrEmpty(dead),
-		FromFirstArrival: !clocks.Knows(message.Origin),
+		ID:         message.ID,
+		Text:       message.Text,
+		Topic:      message.Topic,
+		IsUrgent:   message.IsUrgent,
+		AcceptedNS: clocks.Convert(message.Origin, message.TimeNS),
+		Unanswered: []int{},
+		Dead:       text.OrEmpty(dead),
+		clocks:     clocks,
 	}
-	if t.FromFirstArrival {
-		t.AcceptedNS = firstArrival(message, replies, clocks)
+
+	firstNS := firstArrival(message, replies, clocks)
+	if !clocks.Knows(message.Origin) || isMadeUp(createdNS, t.AcceptedNS, firstNS) {
+		t.FromFirstArrival = true
+		t.AcceptedNS = firstNS
 	}
 
 	for _, r := range replies {

@@ -77,7 +77,7 @@ func TestTraceOfStrangePaths(t *testing.T) {
 		[]wire.TracedMessage{{ID: "a_7"}},
 	)
 	answers = append(answers, reply[wire.TraceReply]{node: 9, err: io.EOF})
-	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks), 0)
 	require.NoError(t, err)
 	assert.Equal(t, []int{4, 9}, result.Missing)
 	require.NoError(t, result.WriteText(text.Page{Writer: io.Discard}))
@@ -96,7 +96,7 @@ func TestTraceReport(t *testing.T) {
 		[]wire.TracedMessage{tracedAs("a_7", 7, 1, 5, 6, 7, 3)})
 	answers = append(answers, reply[wire.TraceReply]{node: 5, err: io.EOF},
 		reply[wire.TraceReply]{node: 7})
-	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks), 0)
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, result.WriteText(text.Page{Writer: &out}))
@@ -145,7 +145,7 @@ func TestTraceOfParts(t *testing.T) {
 	for i, unused := range []float64{0, 0.75, 0.5} {
 		answers[i].value.Parts = []wire.TracedParts{{TimeNS: 7, Unused: unused}, {TimeNS: 8, Unused: 100}}
 	}
-	result, err := newTraced("a", answers, nil, new(cluster.Clocks))
+	result, err := newTraced("a", answers, nil, new(cluster.Clocks), 0)
 	require.NoError(t, err)
 	assert.Equal(t, 1, result.Relays)
 	assert.Equal(t, 1.25, result.UnusedParts)

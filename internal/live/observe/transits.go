@@ -13,7 +13,11 @@ type Transit struct {
 	Arrival
 	ReadyAt time.Duration // when the copy arrived at its sender, and so the earliest time at which it can have left
 
-	IsDelivery bool // the copy brought the message to the process that got it
+	// IsDelivery says that the copy is known to be the first at its node. Either the node reports that, or the copy
+	// is on the path of a reported delivery. The path of a duplicate proves no delivery.
+	IsDelivery bool
+	// IsRefetch says that the copy brought the message to a restarted node; see Node.HasRefetched.
+	IsRefetch bool
 	// IsInferred says that the receiver does not report the copy, for example because it was removed or restarted. The
 	// copy is known from the paths of later copies, and its time is an estimate.
 	IsInferred bool
@@ -56,6 +60,8 @@ type pathTree struct {
 	next    map[gossip.NodeID]*pathTree
 	isKnown bool          // a copy with this path was reported or inferred
 	at      time.Duration // when that copy arrived
+
+	leadsToDelivery bool // the path of a reported delivery begins with this path
 }
 
 // follow returns the subtree of a path that continues with the given nodes, and adds it if there is none yet.
@@ -72,23 +78,37 @@ func (p *pathTree) follow(nodes ...gossip.NodeID) *pathTree {
 	return p
 }
 
+// markDelivery sets leadsToDelivery along the path of a reported delivery.
+func (p *pathTree) markDelivery(path *gossip.Path) {
+	for _, node := range path.AppendIDs(nil) {
+		p = p.follow(node)
+		p.leadsToDelivery = true
+	}
+}
+
 func newTransitBuilder(t *Traced) *transitBuilder {
 	b := &transitBuilder{traced: t, deliveredAt: make(map[gossip.NodeID]time.Duration)}
 	for _, node := range t.Live {
 		for i, a := range node.Arrivals {
 			a.At = max(a.At, 0)
-			b.reported = append(b.reported, Transit{Arrival: a, IsDelivery: i == 0})
+			c := Transit{Arrival: a}
+			if i == 0 {
+				c.IsRefetch = node.HasRefetched
+				c.IsDelivery = !node.HasRefetched
+			}
+			b.reported = append(b.reported, c)
 		}
 	}
 	slices.SortStableFunc(b.reported, byArrival)
 
 	for _, c := range b.reported {
-		if end := b.paths.follow(c.Path.AppendIDs(nil)...); !end.isKnown {
+		if end := b.paths.follow(c.Path.AppendIDs(nil)...); !end.isKnown && !c.IsRefetch {
 			end.isKnown = true
 			end.at = c.At
 		}
 		if c.IsDelivery {
 			b.deliveredAt[c.Path.Last()] = c.At
+			b.paths.markDelivery(c.Path)
 		}
 	}
 	return b
@@ -111,7 +131,7 @@ func (b *transitBuilder) add(c Transit) {
 			if hop > 0 { // as if the remaining hops took equally long
 				inferred.At = c.ReadyAt + max(c.At-c.ReadyAt, 0)/time.Duration(hops-hop+1)
 			}
-			step.at = b.addInferred(inferred, latestCause)
+			step.at = b.addInferred(inferred, latestCause, step.leadsToDelivery)
 			step.isKnown = true
 		}
 		c.ReadyAt = max(c.ReadyAt, step.at)
@@ -119,13 +139,17 @@ func (b *transitBuilder) add(c Transit) {
 
 	c.At = max(c.At, c.ReadyAt)
 	b.transits = append(b.transits, c)
-	if c.IsDelivery { // later copies come from this one, even if an earlier process has got one by the same path
-		step.follow(c.Path.Last()).at = c.At
+
+	// Later copies come from this one, even if an earlier process has got one by the same path.
+	if c.IsDelivery || c.IsRefetch {
+		step = step.follow(c.Path.Last())
+		step.isKnown = true
+		step.at = c.At
 	}
 }
 
 // addInferred adds a copy that has arrived by the time latest, and returns its final time.
-func (b *transitBuilder) addInferred(c Transit, latest time.Duration) time.Duration {
+func (b *transitBuilder) addInferred(c Transit, latest time.Duration, leadsToDelivery bool) time.Duration {
 	node := c.Path.Last()
 	deliveredAt, wasDelivered := b.deliveredAt[node]
 	isAtOrigin := c.Path.Len() == 1
@@ -135,7 +159,7 @@ func (b *transitBuilder) addInferred(c Transit, latest time.Duration) time.Durat
 		// The node has forwarded a part, which says nothing about its delivery.
 	case wasDelivered && deliveredAt <= latest && !isAtOrigin:
 		c.At = max(c.At, deliveredAt) // a duplicate follows the delivery
-	default:
+	case leadsToDelivery || isAtOrigin:
 		c.IsDelivery = true
 		b.deliveredAt[node] = c.At
 	}

@@ -156,7 +156,7 @@ type WatchOptions struct {
 // Watch reports the events of a network until ctx ends or somebody stops the network.
 func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error {
 	ctx, cancel := context.WithCancel(ctx)
-	w := &watcher{WatchOptions: o, events: make(chan Event, 1024)}
+	w := &watcher{WatchOptions: o, events: make(chan Event, 1024), createdNS: network.Record().CreatedNS}
 	defer w.tasks.Wait()
 	defer cancel()
 
@@ -196,6 +196,8 @@ type watcher struct {
 	clocks  atomic.Pointer[cluster.Clocks]
 	tasks   sync.WaitGroup // the goroutines of the nodes, and the one that measures the clocks
 	events  chan Event
+
+	createdNS int64 // when the network was created, in Unix ns
 }
 
 // run passes events to Tell until ctx ends, the network ends, or Tell fails.
@@ -320,7 +322,8 @@ func (w *watcher) convert(e wire.Event) Event {
 	converted := Event{Event: e}
 	converted.TimeNS = clocks.Convert(e.Node, e.TimeNS)
 	if _, accepted, err := gossip.ParseID(e.ID); err == nil {
-		converted.SinceAccepted = time.Duration(converted.TimeNS - clocks.Convert(e.Origin, accepted))
+		sentNS := SentNS(w.createdNS, clocks.Convert(e.Origin, accepted), converted.TimeNS)
+		converted.SinceAccepted = time.Duration(converted.TimeNS - sentNS)
 	}
 	return converted
 }

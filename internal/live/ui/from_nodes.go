@@ -55,7 +55,8 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 	slices.SortStableFunc(copies, byEnd)
 	for _, c := range copies {
 		r.End = max(r.End, c.end)
-		if c.kind != recording.FirstCopy || c.isSuperseded {
+		isDelivery := c.kind == recording.FirstCopy && !c.isSuperseded
+		if !isDelivery && !c.isRefetch {
 			continue
 		}
 
@@ -67,6 +68,9 @@ func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS in
 		from, to := index(c.path.Before()), path[hop]
 		if c.isEarlier {
 			from = noNode // the network may have changed since the copy took its last hop
+		}
+		if c.isRefetch {
+			from = noNode // the node's first copy may have come from another peer
 		}
 
 		continuesSendersPath := slices.Equal(delivered[holder{from, c.message}], path[:hop])
@@ -85,6 +89,7 @@ type arrivedCopy struct {
 	kind       recording.PacketKind
 	message    int  // the index in Recording.Messages
 	isEarlier  bool // the copy arrived before time 0 of the recording
+	isRefetch  bool // see observe.Transit.IsRefetch
 
 	// isSuperseded marks an inferred first copy at a node that reports a later delivery, as after a restart. The
 	// recording has only the reported delivery, so that the node counts once.
@@ -122,10 +127,11 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 			leftAt = max(leftAt, transit.At-latency-forwardingTime)
 		}
 		c := arrivedCopy{
-			path:  transit.Path,
-			start: leftAt.Microseconds(),
-			end:   transit.At.Microseconds(),
-			kind:  recording.Duplicate,
+			path:      transit.Path,
+			start:     leftAt.Microseconds(),
+			end:       transit.At.Microseconds(),
+			kind:      recording.Duplicate,
+			isRefetch: transit.IsRefetch,
 		}
 
 		if transit.IsDelivery {

@@ -32,7 +32,7 @@ type traceSummary struct {
 // for notBeforeNS.
 func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64) replay {
 	rec := now.record
-	startNS := max(notBeforeNS, entryNS(rec, messages))
+	startNS := max(notBeforeNS, entryNS(messages))
 	past := now.during(period{startNS, lastArrivalNS(messages)}, witnessesOf(messages))
 	for i := range messages {
 		m := &messages[i]
@@ -45,6 +45,7 @@ func newReplay(now presentNetwork, messages []observe.Traced, notBeforeNS int64)
 	addTraced(&r.Recording, messages, startNS, latencyFor(past.record, messages, startNS))
 	if len(r.Removed) > 0 {
 		r.AddNotes("a dashed node reports no copies, so the figures leave it out, and its times are estimates")
+		r.AddNotes("a copy to a dashed node is drawn as a duplicate, unless it is on the path of another first copy")
 	}
 
 	for _, m := range messages { // addTraced has sorted them
@@ -81,10 +82,10 @@ func witnessesOf(messages []observe.Traced) (w witnesses) {
 }
 
 // entryNS returns a time just before the first of some messages entered the network, in Unix ns.
-func entryNS(rec record.Network, messages []observe.Traced) int64 {
+func entryNS(messages []observe.Traced) int64 {
 	first := int64(math.MaxInt64)
 	for _, m := range messages {
-		first = min(first, m.EntryNS(rec))
+		first = min(first, m.EntryNS())
 	}
 	return first
 }
@@ -129,6 +130,7 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 	}
 
 	rec := network.RecordWith(nodes)
+	traced.MarkLateStarts(rec, nodes)
 	catchUp, late := traced.DropCatchUp(rec, nodes)
 
 	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)
@@ -139,6 +141,13 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 		row := []string{"Caught up later", who}
 		shown.Traces[0].Rows = slices.Insert(shown.Traces[0].Rows, 1, row) // after the coverage
 		shown.AddNotes("the replay and its figures end before the catch-up, which gossip trace includes")
+	}
+
+	isLeftOut := func(id int) bool {
+		return isDashed(id) || slices.Contains(late, id) || !slices.Contains(shown.IDs, id)
+	}
+	if counted := slices.DeleteFunc(traced.StartedLater, isLeftOut); len(counted) > 0 {
+		shown.AddNotes(observe.LateStartNote(counted).Text)
 	}
 	return shown, nil
 }

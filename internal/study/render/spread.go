@@ -8,7 +8,7 @@ import (
 
 // Delivery says how a node got a message.
 type Delivery struct {
-	Path       []int // the IDs of the nodes from the origin to the node
+	Path       []int // the IDs of the nodes from the origin to the node; nil if they are unknown
 	IsInferred bool  // the node no longer reports the copy, and is drawn dashed
 }
 
@@ -44,7 +44,7 @@ func (s *scene) showSpread(in input) {
 		d, isReached := in.Deliveries[n.id]
 		n.hollow = !isReached || d.IsInferred
 		n.isDashed = d.IsInferred
-		if !isReached {
+		if d.Path == nil {
 			n.group = 0
 			n.color = axisColor()
 			continue

@@ -28,17 +28,20 @@ func drawSpread(ctx context.Context, network *cluster.Network, message string, g
 	}
 
 	rec := network.Record()
+	traced.MarkLateStarts(rec, nodes)
+
 	page := text.Page{Label: rec.Names().Label}
 	transits := traced.Transits()
 	excerpt := text.Printable(text.Excerpt(traced.Text, 200))
 	o := render.Options{
 		Title:      fmt.Sprintf(`"%s" from node %s`, excerpt, page.Node(traced.Origin)),
-		Deliveries: firstDeliveries(transits),
+		Deliveries: firstDeliveries(transits, traced.HasParts),
 	}
 	dashed := dashedText(&traced, o.Deliveries, page)
 
 	present := traced.Summary
 	traced.DropCatchUp(rec, nodes)
+	traced.Live = slices.DeleteFunc(traced.Live, func(node observe.Node) bool { return node.HasRefetched })
 	traced.CountHonest(traced.Byzantine)
 	o.Subtitle = reachedText(present, traced.Summary) + dashed
 
@@ -46,20 +49,23 @@ func drawSpread(ctx context.Context, network *cluster.Network, message string, g
 	return o, graph, err
 }
 
-// firstDeliveries returns how the message first reached each node, by node ID.
-func firstDeliveries(transits []observe.Transit) map[int]render.Delivery {
+// firstDeliveries returns how the message first reached each node, by node ID. A node that has had the message, but whose
+// first copy is unknown, gets no path.
+func firstDeliveries(transits []observe.Transit, hasParts bool) map[int]render.Delivery {
 	deliveries := make(map[int]render.Delivery)
 	for _, c := range transits {
 		node := int(c.Path.Last())
-		if _, isReached := deliveries[node]; isReached || !c.IsDelivery {
-			continue
+		switch {
+		case deliveries[node].Path != nil:
+		case c.IsDelivery:
+			delivery := render.Delivery{IsInferred: c.IsInferred}
+			for _, id := range c.Path.AppendIDs(nil) {
+				delivery.Path = append(delivery.Path, int(id))
+			}
+			deliveries[node] = delivery
+		case c.IsRefetch || !hasParts: // a node can forward a part without having the message
+			deliveries[node] = render.Delivery{IsInferred: true}
 		}
-
-		delivery := render.Delivery{IsInferred: c.IsInferred}
-		for _, id := range c.Path.AppendIDs(nil) {
-			delivery.Path = append(delivery.Path, int(id))
-		}
-		deliveries[node] = delivery
 	}
 	return deliveries
 }
@@ -76,6 +82,9 @@ func reachedText(present, first observe.Summary) string {
 	late := present.Reached - first.Reached
 	if late == 0 {
 		return reached + " " + duration
+	}
+	if first.Reached == 0 {
+		return reached + ", all in a later catch-up"
 	}
 	return fmt.Sprintf("%s: %d %s, and %d in a later catch-up", reached, first.Reached, duration, late)
 }

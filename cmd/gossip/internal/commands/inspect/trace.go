@@ -104,6 +104,12 @@ func runTrace(ctx context.Context, c *running.Command, message string, duplicate
 		return err
 	}
 
+	nodes, err := network.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+	traced.MarkLateStarts(network.Record(), nodes)
+
 	switch c.Output {
 	case running.OutputJSON:
 		return c.PrintJSON(traced)
