@@ -60,13 +60,14 @@ func (n *Network) followCatchUp(ctx context.Context, node record.Node) (isComple
 	var most holdings
 	progressAt := time.Now()
 	for status.CatchingUp {
-		if status.Messages >= goal.messages && status.StateBytes >= goal.stateBytes {
+		messages := messagesFor(status.Topics, status)
+		if messages >= goal.messages && status.StateBytes >= goal.stateBytes {
 			break
 		}
 
 		// Growth beyond the goal comes from new writes, which may never end.
 		held := holdings{
-			messages:   min(status.Messages, goal.messages),
+			messages:   min(messages, goal.messages),
 			stateBytes: min(status.StateBytes, goal.stateBytes) + status.FetchedBytes,
 		}
 		if grown := most.atLeast(held); grown != most {
@@ -97,16 +98,28 @@ func (n *Network) catchUpGoal(ctx context.Context, status wire.Status) (goal hol
 		}
 	}
 
-	return n.mostHeldBy(ctx, peers), statedir.StallTimeout() + pause
+	return n.mostHeldBy(ctx, peers, status.Topics), statedir.StallTimeout() + pause
 }
 
-// mostHeldBy returns the most that one of the given nodes holds. A node that does not reply holds nothing.
-func (n *Network) mostHeldBy(ctx context.Context, ids []int) (most holdings) {
+// mostHeldBy returns the most that one of the given nodes holds for a subscriber of some topics. A node that
+// does not reply holds nothing.
+func (n *Network) mostHeldBy(ctx context.Context, ids []int, topics []string) (most holdings) {
 	infos, _ := n.snapshots(ctx, ids)
 	for _, info := range infos {
-		most = most.atLeast(holdings{info.Messages, info.Status.StateBytes})
+		most = most.atLeast(holdings{messagesFor(topics, info.Status), info.Status.StateBytes})
 	}
 	return most
+}
+
+// messagesFor counts the messages of a node that a subscriber of some topics would store.
+func messagesFor(topics []string, holder wire.Status) int {
+	count := holder.Messages
+	for topic, messages := range holder.TopicMessages {
+		if !slices.Contains(topics, topic) {
+			count -= messages
+		}
+	}
+	return count
 }
 
 // fetchesMessages reports whether a node asks a peer for the messages that it lacks when their link comes up.
@@ -139,10 +152,10 @@ func (n *Network) warnIfIncomplete(ctx context.Context, node record.Node) {
 		return
 	}
 
-	if most := n.mostHeldBy(ctx, peers); info.Messages < most.messages {
+	held := holdings{messages: messagesFor(info.Topics, info.Status)}
+	if most := n.mostHeldBy(ctx, peers, info.Topics); held.messages < most.messages {
 		n.showProgress("")
-		n.stateDir.warnf("node %d has fetched only %s; %s", node.ID, holdings{messages: info.Messages}.outOf(most),
-			obstacle)
+		n.stateDir.warnf("node %d has fetched only %s; %s", node.ID, held.outOf(most), obstacle)
 	}
 }
 
@@ -157,7 +170,7 @@ func (n *Network) IsBehind(ctx context.Context, status wire.Status) bool {
 			peers = append(peers, p.ID)
 		}
 	}
-	return status.Messages < n.mostHeldBy(ctx, peers).messages
+	return messagesFor(status.Topics, status) < n.mostHeldBy(ctx, peers, status.Topics).messages
 }
 
 // holdings is an amount of data at a node.

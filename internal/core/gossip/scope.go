@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"gossip/protocol"
@@ -84,6 +85,15 @@ type view struct {
 // packets (see scope). If sessions take turns with more than maxViews scopes, their views are evicted before they can
 // be reused, and each session has to scan the store.
 const maxViews = 4
+
+// TopicCounts returns the number of stored messages for each topic. It builds the store's index of keys.
+func (s *Store) TopicCounts() map[string]int {
+	s.sortedKeys()
+	if s.more.topics == nil {
+		return nil
+	}
+	return maps.Clone(s.more.topics.counts)
+}
 
 // countTopic notes that a message with a topic entered (1) or left (-1) the sorted keys.
 func (r *storeExtras) countTopic(topic string, change int) {

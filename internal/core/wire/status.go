@@ -18,6 +18,9 @@ type Status struct {
 	Forgotten   int   `json:"forgotten,omitempty"` // the number of messages that were removed for their age
 	Full        bool  `json:"full,omitempty"`      // the store had no room for the last new message
 
+	// TopicMessages says how many of the Messages have each topic. A node of an older release does not report it.
+	TopicMessages map[string]int `json:"topic_messages,omitempty"`
+
 	StateBytes int64  `json:"state_bytes,omitempty"` // the size of the shared state
 	StateFull  bool   `json:"state_full,omitempty"`  // the shared state has no room for writes, or for a peer's state
 	Damage     string `json:"damage,omitempty"`      // what was wrong with the node's journal at its start

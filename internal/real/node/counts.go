@@ -61,3 +61,22 @@ func (d *driver) countDelay(delay time.Duration) {
 	d.traffic.DelaySum += min(delay, math.MaxInt64-d.traffic.DelaySum)
 	d.counts.DelaySeconds += delay.Seconds()
 }
+
+// topicCounter counts the stored messages by topic. That needs an index of the store, whose memory a node saves until
+// it has a message with a topic.
+type topicCounter struct {
+	searched  int  // the store position up to which the messages were searched for a topic
+	hasTopics bool // a message with a topic was found
+}
+
+func (c *topicCounter) count(store *gossip.Store) map[string]int {
+	for _, r := range store.From(c.searched) {
+		c.hasTopics = c.hasTopics || r.Message.Topic != ""
+	}
+	c.searched = store.End()
+
+	if !c.hasTopics {
+		return nil
+	}
+	return store.TopicCounts()
+}

@@ -41,6 +41,7 @@ type driver struct {
 	encoder    wire.Encoder
 
 	marks   readMarks
+	byTopic topicCounter
 	dropped int // the number of relays that were too long for a line
 	traffic wire.Traffic
 	counts  wire.Counts

@@ -10,12 +10,12 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// NoteLoss warns if the links lose packets and the protocol does not repair the losses.
+// NoteLoss warns if the links lose packets and the protocol is not certain to repair the losses.
 func NoteLoss(c *running.Command, rec record.Network) {
 	info := rec.ProtocolInfo()
 	losesPackets := rec.Links().LosesPackets() || slices.ContainsFunc(rec.Faults, record.Fault.LosesSomePackets)
 	if losesPackets && info.SpreadsMessages() && !info.RepairsLoss() {
-		c.Warn("nodes will miss messages because protocol %s does not recover from packet loss; "+
+		c.Warn("nodes may miss messages because protocol %s does not guarantee delivery under packet loss; "+
 			"start the network with --protocol hybrid to avoid this", info.Name)
 	}
 }
