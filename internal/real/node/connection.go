@@ -28,6 +28,7 @@ type connection struct {
 
 	accepted     []gossip.Packet // the published messages whose replies are pending
 	hasPublished bool            // the node has accepted a message on this connection
+	replyBytes   int             // the size of the replies that were sent
 
 	// silentSince is when the node began to wait for the client, in Unix nanoseconds. It is 0 while the node works
 	// on a request.
@@ -221,6 +222,7 @@ func (w *replyWriter) writeChunk(b []byte) (int, error) {
 	w.c.silentSince.Store(start.UnixNano())
 	w.c.allowWrite(start.Add(w.left))
 	n, err := w.c.Write(b)
+	w.c.replyBytes += n
 	w.c.silentSince.Store(0)
 
 	w.left = min(w.timeout, w.left-time.Since(start)) // a fast client cannot save up more than the timeout

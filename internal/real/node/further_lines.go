@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"syscall"
+	"time"
 
 	"gossip/internal/core/wire"
 )
@@ -19,7 +20,7 @@ var errFurtherLines = errors.New("the lines after the first were ignored, becaus
 
 // endOneShot completes the reply to the request of a one-shot connection, and hangs up. err is the error of that
 // request, if any. If further lines have arrived, the client gets an error for them too. If they arrive after the
-// reply, endOneShot returns without reading on, so that the connection is closed and the client's next writes fail.
+// reply, the connection is reset.
 func (n *Node) endOneShot(c *connection, in *wire.Reader, out *bufio.Writer, err error) {
 	n.acknowledge(c, out)
 	if err != nil {
@@ -33,6 +34,27 @@ func (n *Node) endOneShot(c *connection, in *wire.Reader, out *bufio.Writer, err
 	isAwaitingClose := n.endReplies(c, in, out)
 	if isAwaitingClose && hasText(c.Conn) {
 		n.cfg.Log.Warn("ignored lines of a client", "remote_addr", c.RemoteAddr(), "err", errFurtherLines)
+		resetOnClose(c)
+	}
+}
+
+// resetOnClose makes Close reset a connection whose client still sends. An interactive nc ignores an orderly close, and
+// would look connected.
+//
+// A reset discards what the client has not read. So the client first gets some time to read the reply, and there is no
+// reset after a reply that is too long for its buffers.
+func resetOnClose(c *connection) {
+	const readingTime = 500 * time.Millisecond
+	const maxReplyBytes = 32 << 10
+
+	socket, isTCP := c.Conn.(interface{ SetLinger(seconds int) error })
+	if !isTCP || c.replyBytes > maxReplyBytes {
+		return
+	}
+
+	_ = c.SetReadDeadline(time.Now().Add(readingTime))
+	if _, err := io.Copy(io.Discard, c.Conn); err != nil { // the client has not closed its side
+		_ = socket.SetLinger(0)
 	}
 }
 

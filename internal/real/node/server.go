@@ -53,6 +53,8 @@ func (n *Node) serve(c *connection) {
 
 	c.unblockAdmit()
 	switch {
+	case err != nil && isTerminated && !hasFurtherLines(c, in): // a person may have mistyped a request
+		n.endOneShot(c, in, out, err)
 	case err != nil:
 		n.hangUp(c, in, out, err)
 	case r.verb != wire.VerbOpen:
