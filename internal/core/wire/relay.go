@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"strconv"
@@ -85,21 +86,28 @@ func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
 	return p, err
 }
 
+// relayUsage has the short form of /RELAY, like the example that a client gets with an error.
+const relayUsage = `/RELAY takes ["<id>", [<path>]]`
+
 // parseRelay parses the payload of a relay in full, without the fast path. The unused parameter gives it the signature
 // that the table in packets.go needs.
 func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	s := scanner{rest: payload}
 	digits := s.until('|')
+	if digits == nil && bytes.HasPrefix(payload, []byte("[")) { // only a client may omit the limit; see ParseRequest
+		return p, fmt.Errorf(`missing the relay limit and "|" before %s`, excerpt(payload))
+	}
 	if digits == nil {
-		return p, fmt.Errorf(`missing "|" in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, excerpt(payload))
+		return p, fmt.Errorf("expected a list in %s; %s", excerpt(payload), relayUsage)
 	}
 	if p.Relays, err = parseRelays(digits); err != nil {
 		return p, err
 	}
 
+	list := s.rest
 	id, attributes, err := parser.scanMessage(&s)
 	if err != nil {
-		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
+		return p, fmt.Errorf("%w in %s; %s", err, excerpt(list), relayUsage)
 	}
 
 	text, ns, err := gossip.ParseIDBytes(id)

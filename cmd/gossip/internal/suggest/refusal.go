@@ -12,6 +12,8 @@ type refusal struct {
 	cmdline.Line
 	err           error
 	takesTopology bool
+
+	isOfCorrection bool // the line is an attempt at a correction, so the user does not see err
 }
 
 // unknownFlag returns the index of the unknown flag that the error is about, or -1.

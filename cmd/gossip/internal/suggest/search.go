@@ -105,7 +105,7 @@ func (s *search) try(candidates []candidate, before refusal, depth int) (found s
 			break
 		}
 
-		found = s.correct(refusal{Line: c.Line, err: errs[i]}, depth-1)
+		found = s.correct(refusal{Line: c.Line, err: errs[i], isOfCorrection: true}, depth-1)
 		found.reason = cmp.Or(found.reason, c.reason)
 	}
 	return found

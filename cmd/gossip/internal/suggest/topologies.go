@@ -1,6 +1,7 @@
 package suggest
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -49,7 +50,11 @@ func gridAsArgument(r refusal) []candidate {
 	}
 	rows, _ := strconv.Atoi(size[1])
 	columns, _ := strconv.Atoi(size[2])
-	line := rest.WithFlag("num-nodes", strconv.Itoa(rows*columns))
+	nodes := strconv.Itoa(rows * columns)
+	if r.Has("num-nodes") && r.Items[r.Index("num-nodes")].Value != nodes {
+		return nil // the line has two sizes, and either may be the intended one
+	}
+	line := rest.WithFlag("num-nodes", nodes)
 
 	switch {
 	case kind.Name == topology.Grid:
@@ -63,18 +68,30 @@ func gridAsArgument(r refusal) []candidate {
 
 const sizeReason = "-n sets the number of nodes"
 
-// sizeAsArgument corrects a number of nodes that was typed as an argument, as in "circular 8".
+// sizeAsArgument corrects a number of nodes that was typed as an argument, as in "circular 8" or "turan 12 3". The
+// size is the largest number, because the parameter of a topology is below it.
 func sizeAsArgument(r refusal) []candidate {
 	if !r.takesTopology || !r.accepts("num-nodes") || r.Has("num-nodes") {
 		return nil
 	}
 
-	for _, i := range slices.Backward(r.Arguments()) {
-		if item := r.Items[i]; numbers().MatchString(item.Value) && r.blames(item) {
-			return []candidate{{Line: r.Remove(i).WithFlag("num-nodes", item.Value), reason: sizeReason}}
-		}
+	typed := slices.DeleteFunc(r.Arguments(), func(i int) bool { return !numbers().MatchString(r.Items[i].Value) })
+	if !slices.ContainsFunc(typed, func(i int) bool { return r.blames(r.Items[i]) }) {
+		return nil
 	}
-	return nil
+
+	size := slices.MaxFunc(typed, func(a, b int) int {
+		return cmp.Compare(firstNumber(r.Items[a].Value), firstNumber(r.Items[b].Value))
+	})
+	return []candidate{{Line: r.Remove(size).WithFlag("num-nodes", r.Items[size].Value), reason: sizeReason}}
+}
+
+// firstNumber returns the number with which a word such as 12, 1k, 8,16 or 8..32 begins, or 0 if there is none.
+func firstNumber(word string) float64 {
+	word, _, _ = strings.Cut(word, ",")
+	word, _, _ = strings.Cut(word, "..")
+	number, _ := strconv.ParseFloat(strings.Replace(word, "k", "e3", 1), 64)
+	return number
 }
 
 // topologyParamAsFlag corrects a parameter of a topology that was typed as a flag, as in --degree 4.
@@ -115,8 +132,13 @@ func fitTopology(r refusal) (candidates []candidate) {
 		return nil
 	}
 
+	reason := ""
+	if r.isOfCorrection {
+		reason = sizeReason + ", but " + unfit.Error()
+	}
 	for _, spec := range unfit.Works {
-		candidates = append(candidates, candidate{Line: r.WithFlag("num-nodes", strconv.Itoa(spec.N))})
+		line := r.WithFlag("num-nodes", strconv.Itoa(spec.N))
+		candidates = append(candidates, candidate{Line: line, reason: reason})
 	}
 	return candidates
 }

@@ -25,18 +25,16 @@ import (
 // "a node ID". A name in brackets marks an optional argument.
 func Wants(names ...string) cobra.PositionalArgs {
 	isOptional := func(name string) bool { return strings.HasPrefix(name, "[") }
-	needed := len(slices.DeleteFunc(slices.Clone(names), isOptional))
+	needed := slices.DeleteFunc(slices.Clone(names), isOptional)
 
 	return func(cmd *cobra.Command, args []string) error {
 		advice := problem.Advice{Commands: []problem.Command{helppage.Command(cmd)}}
 		switch {
-		case len(args) < needed:
-			// The error assumes that the last arguments are missing. If several are needed, an earlier one may be
-			// missing instead, so show them all.
-			if needed > 1 {
+		case len(args) < len(needed): // any of them may be the missing one, so the error names all
+			if len(needed) > 1 {
 				advice.Hint = "usage: " + cmd.UseLine()
 			}
-			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithAdvice(advice)
+			return problem.Usagef("%s needs %s", cmd.Name(), text.And(needed)).WithAdvice(advice)
 		case len(args) > len(names):
 			return problem.Usagef("unexpected argument %q for %s", args[len(names)], cmd.Name()).WithAdvice(advice)
 		}
