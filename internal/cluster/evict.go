@@ -67,8 +67,8 @@ func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed b
 	return slices.Contains(changes, true)
 }
 
-// removedIDs lists the nodes that were removed from the network.
-func (n *Network) removedIDs() (ids []int) {
+// RemovedIDs lists the nodes that were removed from the network.
+func (n *Network) RemovedIDs() (ids []int) {
 	for id := 1; id < n.record.NextID; id++ {
 		if n.CheckNode(id) != nil {
 			ids = append(ids, id)

@@ -36,7 +36,7 @@ type RemoveReport struct {
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
 	err := n.update(ctx, func() error {
-		if slices.Contains(n.removedIDs(), id) {
+		if slices.Contains(n.RemovedIDs(), id) {
 			hadTokens := n.evictAgain(ctx, n.record.IDs(), []int{id})
 			if hadTokens {
 				return nil

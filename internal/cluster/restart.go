@@ -205,7 +205,7 @@ func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Durati
 		*n.record.PendingOf(id) = record.Pending{Conditions: !n.record.HasMembership()}
 	}
 	if n.record.HasMembership() {
-		n.evictAgain(ctx, ids, n.removedIDs())
+		n.evictAgain(ctx, ids, n.RemovedIDs())
 		return nil // the nodes read their contacts from the state file, and find their peers themselves
 	}
 

@@ -10,8 +10,15 @@ import (
 
 // RestartNodes restarts each of the nodes once, as RestartNode does, and calls onRestart after each restart. It takes
 // the dead nodes first, so that the others can hand over to them, and otherwise keeps the given order. Paused nodes
-// hand over too. It stops at the first error, and after a handover that has failed.
+// hand over too. It stops at the first error, and after a handover that has failed. If one of the nodes does not
+// exist, it restarts none.
 func (n *Network) RestartNodes(ctx context.Context, ids []int, onRestart func(RestartReport)) error {
+	for _, id := range ids {
+		if err := n.CheckNode(id); err != nil {
+			return err
+		}
+	}
+
 	order := n.restartOrder(ids)
 	return n.withContinued(ctx, order, func(continued []int) error {
 		for i, id := range order {

@@ -123,7 +123,10 @@ func (t Table) replaceRange(from, to string) (string, error) {
 }
 
 // FindAll returns the nodes of a comma-separated list of nodes and ranges, in the order of the list.
-func (t Table) FindAll(list string) (ids []int, err error) {
+func (t Table) FindAll(list string) ([]int, error) { return t.FindWithGaps(list, nil) }
+
+// FindWithGaps is like FindAll, but skips the given IDs between the two ends of a range.
+func (t Table) FindWithGaps(list string, gaps []int) (ids []int, err error) {
 	if list, err = t.ReplaceNames(list); err != nil {
 		return nil, err
 	}
@@ -147,7 +150,9 @@ func (t Table) FindAll(list string) (ids []int, err error) {
 				WithHint("write " + strconv.Itoa(last) + ".." + strconv.Itoa(first))
 		}
 		for id := first; id <= last; id++ {
-			ids = append(ids, id)
+			if id == first || id == last || !slices.Contains(gaps, id) {
+				ids = append(ids, id)
+			}
 		}
 	}
 	return ids, nil

@@ -63,8 +63,9 @@ func ParseList(c *running.Command, arg string) ([]int, error) {
 	return WithNames(c, func(names nodename.Table) ([]int, error) { return names.FindAll(arg) })
 }
 
-// ParseAll returns the nodes of several arguments. Each argument is a node, or else a list as for ParseList.
-func ParseAll(c *running.Command, args []string) (ids []int, _ error) {
+// ParseAll returns the nodes of several arguments. Each argument is a node, or else a list as for ParseList. A
+// range skips the gaps between its ends.
+func ParseAll(c *running.Command, args []string, gaps ...int) (ids []int, _ error) {
 	for _, arg := range args {
 		// Try a single node first, because the name of a node may contain a comma.
 		id, err := Parse(c, arg)
@@ -77,7 +78,7 @@ func ParseAll(c *running.Command, args []string) (ids []int, _ error) {
 			return nil, err
 		}
 
-		listed, err := ParseList(c, arg)
+		listed, err := WithNames(c, func(names nodename.Table) ([]int, error) { return names.FindWithGaps(arg, gaps) })
 		if err != nil {
 			return nil, err
 		}

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/cluster/record"
+	"gossip/internal/model/fault"
 )
 
 // restartNodeResult has the fields of the first restart, except that the losses are those of all restarts.
@@ -36,7 +37,6 @@ func newRestartNodeResult(reports []cluster.RestartReport) restartNodeResult {
 
 // NewRestartNode returns the command restart-node.
 func NewRestartNode(c *running.Command) *cobra.Command {
-	var ids []int
 	cmd := &cobra.Command{
 		Use:   "restart-node NODE...",
 		Short: "Restart nodes in new processes, one after the other",
@@ -44,8 +44,8 @@ func NewRestartNode(c *running.Command) *cobra.Command {
 Restart a node: start a new process with the same ID, address and peers, and then stop the old one. The command
 returns when the node has its links and its data.
 
-Each NODE may also be a list or a range, such as 3,5 or 9..12. Several nodes are restarted one after the other, the
-dead ones first.
+Each NODE may also be all, a list such as 3,5, or a range such as 9..12, which skips the removed nodes between its
+ends. Several nodes are restarted one after the other, the dead ones first.
 
 A live node, even a paused one, first hands its messages and shared state over to its peers. If that fails, the
 command warns, and restarts no further node. The new process fetches the messages from its peers if the protocol
@@ -56,14 +56,14 @@ If the new process fails to start, nothing is changed. In a network with a hash 
 node keeps its tokens.
 
 ` + exit.Status(exit.TimedOut, exit.NotRunning, exit.Busy, exit.NoSuchNode),
-		Example: "  gossip restart-node 12\n  gossip restart-node 1..16",
+		Example: "  gossip restart-node 12\n  gossip restart-node 1..16\n  gossip restart-node all",
 		Args:    syntax.WantsNodes,
-		PreRunE: func(_ *cobra.Command, args []string) (err error) {
-			ids, err = nodeargs.ParseAll(c, args)
+		PreRunE: func(_ *cobra.Command, args []string) error {
+			_, err := parseRestarted(c, args, nil, nil)
 			return err
 		},
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			return runRestartNode(cmd.Context(), c, ids)
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return runRestartNode(cmd.Context(), c, args)
 		},
 		ValidArgsFunction: complete.List(complete.Nodes(c)),
 	}
@@ -71,8 +71,31 @@ node keeps its tokens.
 	return cmd
 }
 
-func runRestartNode(ctx context.Context, c *running.Command, ids []int) error {
-	network, err := c.Open(ids...)
+// parseRestarted returns the nodes that the arguments select, in their order. present and removed are the IDs that the
+// network has and has had.
+func parseRestarted(c *running.Command, args []string, present, removed []int) (ids []int, _ error) {
+	for _, arg := range args {
+		listed, err := nodeargs.ParseAll(c, []string{arg}, removed...)
+		switch {
+		case err == nil: // a node may have the name "all"
+			ids = append(ids, listed...)
+		case fault.MeansAll(arg):
+			ids = append(ids, present...)
+		default:
+			return nil, err
+		}
+	}
+	return ids, nil
+}
+
+func runRestartNode(ctx context.Context, c *running.Command, args []string) error {
+	network, err := c.Open()
+	if err != nil {
+		return err
+	}
+
+	rec := network.Record()
+	ids, err := parseRestarted(c, args, rec.IDs(), network.RemovedIDs())
 	if err != nil {
 		return err
 	}
