@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/record"
+	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/catalog"
 )
 
@@ -34,16 +35,22 @@ func (t *Traced) MarkLateStarts(rec record.Network, nodes []cluster.NodeInfo) {
 		isLate[node.ID] = t.clocks.Convert(node.ID, node.Status.StartedNS) > t.AcceptedNS
 	}
 
+	// An added node has had no earlier process, and a journal keeps the delivery of an earlier process.
+	mayHaveLostDelivery := func(id gossip.NodeID) bool {
+		recorded, _ := rec.Node(int(id))
+		return isLate[int(id)] && recorded.Starts != 1 && !rec.Durable
+	}
+
 	for i, node := range t.Live {
 		if !isLate[node.ID] {
 			continue
 		}
-		t.StartedLater = append(t.StartedLater, node.ID)
 
-		recorded, _ := rec.Node(node.ID)
-		isFirstProcess := recorded.Starts == 1
-		knowsDelivery := isFirstProcess || rec.Durable // a journal keeps the delivery of an earlier process
-		t.Live[i].HasRefetched = len(node.Arrivals) > 0 && !knowsDelivery
+		t.StartedLater = append(t.StartedLater, node.ID)
+		if len(node.Arrivals) > 0 {
+			path := node.Arrivals[0].Path.AppendIDs(nil)
+			t.Live[i].HasRefetched = slices.ContainsFunc(path, mayHaveLostDelivery)
+		}
 	}
 }
 

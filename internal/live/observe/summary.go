@@ -22,8 +22,8 @@ type Node struct {
 	HoldsChanged bool // the node holds a text that a Byzantine node has changed
 	GotChanged   bool // the text was already changed when it was delivered to the node
 
-	// HasRefetched says that the node was restarted, and got the message afterward. An earlier process may have got it
-	// by another path. Only Traced.MarkLateStarts sets this field.
+	// HasRefetched says that the node's process is younger than the message, and got it by a path that ends at or
+	// passes through a restarted node. The first spread may have taken another path. See Traced.MarkLateStarts.
 	HasRefetched bool
 }
 

@@ -88,6 +88,7 @@ func sizeAsArgument(r refusal) []candidate {
 
 // firstNumber returns the number with which a word such as 12, 1k, 8,16 or 8..32 begins, or 0 if there is none.
 func firstNumber(word string) float64 {
+	word = strings.ReplaceAll(word, ",000", "000") // such a comma separates thousands
 	word, _, _ = strings.Cut(word, ",")
 	word, _, _ = strings.Cut(word, "..")
 	number, _ := strconv.ParseFloat(strings.Replace(word, "k", "e3", 1), 64)

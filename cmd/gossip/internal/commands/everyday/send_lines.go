@@ -8,6 +8,7 @@ import (
 
 	"gossip/cmd/gossip/internal/netprint"
 	"gossip/cmd/gossip/internal/running"
+	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/cluster/record"
 	"gossip/internal/live/load"
@@ -123,5 +124,13 @@ func noteIgnoredRelays(c *running.Command, rec record.Network, relays int) {
 	if protocol := rec.ProtocolInfo(); relays > 1 && !protocol.RelaysDuplicates {
 		c.Warn("--relays has no effect with protocol %s: the relay limit applies only to protocol flood",
 			protocol.Name)
+	}
+}
+
+// printWaitNote returns a function that prints a note in place of the line that shows the progress of a wait.
+func printWaitNote(c *running.Command) func(note.Note) {
+	return func(n note.Note) {
+		c.EraseProgress()
+		c.PrintNotes(n)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"gossip/cmd/gossip/internal/nodeargs"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/cmd/gossip/internal/syntax"
-	"gossip/internal/base/note"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
@@ -164,12 +163,4 @@ func runSendMessage(ctx context.Context, c *running.Command, node int, text stri
 		return err
 	}
 	return publishErr
-}
-
-// printWaitNote returns a function that prints a note in place of the line that shows the progress of a wait.
-func printWaitNote(c *running.Command) func(note.Note) {
-	return func(n note.Note) {
-		c.EraseProgress()
-		c.PrintNotes(n)
-	}
 }

@@ -136,7 +136,7 @@ func runStartNetwork(ctx context.Context, c *running.Command, opts *startNetwork
 	}
 	opts.network.PrintNotes(c)
 	result := startNetworkResult{FileIDs: opts.Graph.FileIDs(), Preset: opts.network.Preset.Name}
-	return finishStart(ctx, c, opts, network, result)
+	return awaitAndAnnounce(ctx, c, opts, network, result)
 }
 
 // runResume restarts a durable network.
@@ -181,11 +181,11 @@ func runResume(ctx context.Context, c *running.Command, opts *startNetworkOption
 		netprint.NoteDamage(c, d.Node, d.What)
 	}
 
-	return finishStart(ctx, c, opts, network, startNetworkResult{Damaged: damaged})
+	return awaitAndAnnounce(ctx, c, opts, network, startNetworkResult{Damaged: damaged})
 }
 
-// finishStart waits for the meshes, prints the result, and carries out --plot and --foreground.
-func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network,
+// awaitAndAnnounce waits for the meshes, prints the result, and finishes the start.
+func awaitAndAnnounce(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network,
 	result startNetworkResult) error {
 	timeoutErr := awaitMeshes(ctx, network, opts.ReadyTimeout)
 	result.ReadyMS = time.Since(opts.started).Milliseconds()
@@ -197,17 +197,15 @@ func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOpti
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	plotErr := plotStarted(ctx, c, opts, network)
-	if !opts.foreground {
-		return cmp.Or(readyErr, plotErr)
+	if opts.foreground {
+		if readyErr != nil && ctx.Err() == nil { // Ctrl-C stops such a network, as it does later
+			c.Warn("%s", readyErr.Error())
+		}
+		return finishStart(ctx, c, opts, network)
 	}
 
-	for _, err := range []error{readyErr, plotErr} {
-		if err != nil && ctx.Err() == nil { // after Ctrl-C, the network does not keep running
-			c.Warn("%s", err.Error())
-		}
-	}
-	return stayInForeground(ctx, c, network)
+	finishErr := finishStart(ctx, c, opts, network)
+	return cmp.Or(readyErr, finishErr)
 }
 
 // awaitMeshes waits for the meshes of a new network. It fails if that takes longer than timeout, unless timeout is 0.
@@ -227,24 +225,30 @@ func awaitMeshes(ctx context.Context, network *cluster.Network, timeout time.Dur
 		WithCommand(cluster.StopCommand("to stop the network", network.Record().Network))
 }
 
-// plotStarted carries out --plot.
-func plotStarted(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network) error {
-	var err error
+// finishStart carries out --plot and --foreground.
+func finishStart(ctx context.Context, c *running.Command, opts *startNetworkOptions, network *cluster.Network) error {
+	var plotErr error
 	if opts.Graph == nil && opts.plotFile.Path != "" { // a resume generates no graph
-		opts.Graph, _, err = network.Graph(ctx)
+		opts.Graph, _, plotErr = network.Graph(ctx)
 	}
-	if err == nil {
-		err = opts.plotFile.Save(c, network.Record(), opts.Graph, render.Options{Warn: c.WarnOnce})
-	}
-	if err != nil {
-		err = fmt.Errorf("the network is running, but the plot could not be written: %w", err)
-		return problem.WithHint(err, "the command plot draws the running network")
+	if plotErr == nil {
+		plotErr = opts.plotFile.Save(c, network.Record(), opts.Graph, render.Options{Warn: c.WarnOnce})
 	}
 
-	if opts.plotFile.Path != "" {
+	if plotErr != nil {
+		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
+		plotErr = problem.WithHint(plotErr, "the command plot draws the running network")
+	} else if opts.plotFile.Path != "" {
 		c.NoteWritten("the graph", opts.plotFile.Path)
 	}
-	return nil
+
+	if opts.foreground {
+		if plotErr != nil {
+			c.Warn("%s", plotErr.Error())
+		}
+		return stayInForeground(ctx, c, network)
+	}
+	return plotErr
 }
 
 // readyProgress returns a function that shows how many nodes are ready.
