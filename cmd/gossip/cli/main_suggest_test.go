@@ -11,7 +11,9 @@ import (
 	"gossip/cmd/gossip/internal/clitest"
 	"gossip/cmd/gossip/internal/running"
 	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/test/testenv"
+	"gossip/topology"
 )
 
 func TestLongSuggestionsSurviveAnyWordsAndHaveNoEffects(t *testing.T) {
@@ -46,4 +48,55 @@ func TestLongSuggestionsSurviveAnyWordsAndHaveNoEffects(t *testing.T) {
 	assert.Empty(t, s.Stderr.String())
 	assert.NoDirExists(t, state)
 	assert.NoFileExists(t, "x.svg")
+}
+
+func TestACorrectionKeepsEachTypedNumberOrSaysWhyNot(t *testing.T) {
+	t.Parallel()
+	program, release := describeProgram(t.Context(), clitest.WithoutNetworks(t))
+	defer release()
+	advise := func(line string) (hint string, commands []string) {
+		words := strings.Fields(line)
+		advice := program.Advise(words, program.Check(words), problem.Advice{})
+		return advice.Hint, text.Target{}.Lines(advice.Commands...)
+	}
+
+	for line, want := range map[string]string{
+		"start-network turan 12 3":          "start-network turan 3 -n 12",
+		"start-network random-regular 10 3": "start-network random-regular 3 -n 10",
+		"simulate tree 15 2":                "simulate tree 2 -n 15",
+		"simulate turan 1,000 3":            "simulate turan 3 -n 1000",
+	} {
+		_, commands := advise(line)
+		assert.Equal(t, []string{"gossip " + want}, commands)
+	}
+
+	for _, kind := range topology.Kinds() {
+		if kind.Name == topology.Grid { // its two numbers are the rows and the columns
+			continue
+		}
+		for _, numbers := range []string{"12 3", "3 12", "9 3", "2"} {
+			hint, commands := advise("simulate " + kind.Name + " " + numbers)
+			for _, command := range commands {
+				if !strings.Contains(hint, ", but "+kind.Name) {
+					assert.Subset(t, strings.Fields(command), strings.Fields(numbers), "%s: %s", command, hint)
+				}
+			}
+		}
+	}
+}
+
+func TestAnErrorAboutAMissingArgumentNamesAllThatAreNeeded(t *testing.T) {
+	t.Parallel()
+	program, release := describeProgram(t.Context(), clitest.WithoutNetworks(t))
+	defer release()
+
+	for command, want := range map[string]string{
+		"send-message": "a node ID and a message text",
+		"subscribe":    "nodes and a topic",
+		"set":          "a key and a value",
+		"add":          "a key and an amount",
+		"add-element":  "a key and an element",
+	} {
+		assert.EqualError(t, program.Check([]string{command, "hello world"}), command+" needs "+want)
+	}
 }

@@ -98,6 +98,68 @@ func TestEachTransitFollowsItsCause(t *testing.T) {
 	}
 }
 
+// Each set of nodes is removed in turn, and then restarted instead.
+func TestLessEvidenceShowsNoOtherFirstCopies(t *testing.T) {
+	const nodes = 6
+	firstCopies := func(live []Node) (paths []string) {
+		for _, c := range (&Traced{Live: live}).Transits() {
+			if c.IsDelivery {
+				paths = append(paths, fmt.Sprint(c.Path.AppendIDs(nil)))
+			}
+		}
+		return paths
+	}
+
+	for seed := range uint64(30) {
+		rng := rand.New(rand.NewPCG(seed, 0))
+		all := randomFlood(rng, nodes)
+		before := firstCopies(all)
+		require.Len(t, before, nodes)
+
+		for gone := range 1 << nodes {
+			var kept, restarted []Node
+			for i, node := range all {
+				if gone&(1<<i) == 0 {
+					kept = append(kept, node)
+					continue
+				}
+				source := all[(i+1+rng.IntN(nodes-1))%nodes].Arrivals[0]
+				path := append(source.Path.AppendIDs(nil), gossip.NodeID(node.ID))
+				refetch := []Arrival{arrivalAt(100, path...)}
+				restarted = append(restarted, Node{ID: node.ID, Arrivals: refetch, HasRefetched: true})
+			}
+
+			for _, live := range [][]Node{kept, slices.Concat(kept, restarted)} {
+				after := firstCopies(live)
+				require.Subset(t, before, after, "seed %d, gone %06b", seed, gone)
+				require.GreaterOrEqual(t, len(after), len(kept))
+			}
+		}
+	}
+}
+
+// randomFlood floods a complete graph from node 1, with random latencies.
+func randomFlood(rng *rand.Rand, size int) []Node {
+	nodes := make([]Node, size)
+	isCrossed := make(map[[2]gossip.NodeID]bool)
+	for inFlight := []Arrival{arrivalAt(0, 1)}; len(inFlight) > 0; inFlight = inFlight[1:] {
+		slices.SortStableFunc(inFlight, func(a, b Arrival) int { return int(a.At - b.At) })
+		a := inFlight[0]
+		at := a.Path.Last()
+		nodes[at-1].ID = int(at)
+		nodes[at-1].Arrivals = append(nodes[at-1].Arrivals, a)
+
+		for to := gossip.NodeID(1); int(to) <= size; to++ {
+			if link := [2]gossip.NodeID{at, to}; to != at && to != a.Path.Before() && !isCrossed[link] {
+				isCrossed[link] = true
+				flight := time.Duration(1+rng.IntN(30)) * time.Millisecond
+				inFlight = append(inFlight, Arrival{gossip.NewPath(append(a.Path.AppendIDs(nil), to)), a.At + flight})
+			}
+		}
+	}
+	return nodes
+}
+
 func randomSpread(rng *rand.Rand) Traced {
 	const nodes, copies = 6, 25
 	sent := []Arrival{arrivalAt(0, 1)}

@@ -17,6 +17,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/test/testenv"
+	"gossip/internal/web/recording"
 )
 
 // A networkChange is what happens to a ring of 8 nodes after a message has spread from node 1.
@@ -39,6 +40,12 @@ var networkChanges = []networkChange{
 	{commands: "fault crash 2", dashed: []int{2}},
 	{commands: "fault crash 2; heal all", dashed: []int{2}},
 	{commands: "fault pause 2", dashed: []int{2}},
+	{commands: "remove-node 5", dashed: []int{5}},
+	{commands: "fault crash 4..6", dashed: []int{4, 5, 6}},
+	{commands: "disconnect 3 4; restart-node 4", dashed: []int{4}},
+	{commands: "restart-node 4..6", dashed: []int{4, 5, 6}},
+	{commands: "disconnect 3 4; restart-node 4; add-node --peers 4", dashed: []int{4, 9}},
+	{commands: "restart-node all", dashed: []int{1, 2, 3, 4, 5, 6, 7, 8}},
 	{commands: "fault partition 2,3"},
 	{commands: "fault corrupt 2"},
 	{commands: "heal latency"},
@@ -55,8 +62,8 @@ func TestLongPictures(t *testing.T) {
 	t.Run("changes", TestPicturesKeepCauseAndEffectAfterEachChange)
 }
 
-// In a replay and in a plot, a copy leaves a node after it has arrived there, and every reached node has a path from
-// the origin.
+// In a replay and in a plot, a copy leaves a node after it has arrived there, and every node that is not dashed has a
+// path from the origin. After a change, a picture may show fewer first copies than before, but no others.
 func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 	t.Parallel()
 	protocols := []string{"flood", "hybrid"} // one forwards at once, and the other in cycles
@@ -71,11 +78,16 @@ func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 			runLines(t, o, "send-message 1 hello --wait")
 			paths := awaitPaths(t, o, protocol)
 			before := replayOfLatest(t, o)
+			_, linksBefore := checkPlot(t, o)
 
 			runLines(t, o, change.commands)
 			r := replayOfLatest(t, o)
 			checkReplay(t, r)
-			dashedInPlot := checkPlot(t, o)
+			assert.Subset(t, firstCopiesOf(before), firstCopiesOf(r))
+
+			dashedInPlot, links := checkPlot(t, o)
+			isToAddedNode := func(link [2]string) bool { return link[1] == "9" }
+			assert.Subset(t, linksBefore, slices.DeleteFunc(links, isToAddedNode))
 			if protocol != "flood" { // the copies of other protocols depend on chance
 				return
 			}
@@ -127,6 +139,21 @@ func replayOfLatest(t *testing.T, o Options) replay {
 	return ask[replay](t, o, "/network/trace", listed.Source)
 }
 
+// firstCopiesOf lists the senders and receivers of the packets and deliveries that a replay draws as first copies.
+func firstCopiesOf(r replay) (links [][2]int) {
+	for i, kind := range r.Packets.Kind {
+		if kind == recording.FirstCopy {
+			links = append(links, [2]int{r.IDs[r.Packets.From[i]], r.IDs[r.Packets.To[i]]})
+		}
+	}
+	for i, from := range r.Deliveries.From {
+		if from >= 0 {
+			links = append(links, [2]int{r.IDs[from], r.IDs[r.Deliveries.Node[i]]})
+		}
+	}
+	return links
+}
+
 // checkReplay checks that each packet and each delivery follows a packet that has come from the origin.
 func checkReplay(t *testing.T, r replay) {
 	p := r.Packets
@@ -174,8 +201,8 @@ var (
 )
 
 // checkPlot checks that each reached node of a plot has a colored link to a node of an earlier hop, and that only the
-// origin has the hop 0. It returns the dashed nodes.
-func checkPlot(t *testing.T, o Options) (dashed []int) {
+// origin has the hop 0. A dashed node may have no hop. It returns the dashed nodes and the colored links.
+func checkPlot(t *testing.T, o Options) (dashed []int, links [][2]string) {
 	file := filepath.Join(t.TempDir(), "spread.svg")
 	gossipCommand(t, o, "plot", file, "--message", "hello")
 	svg, err := os.ReadFile(file)
@@ -196,8 +223,14 @@ func checkPlot(t *testing.T, o Options) (dashed []int) {
 	assert.Equal(t, dashed != nil, strings.Contains(string(svg), "Dashed:"), "the subtitle explains the dashed nodes")
 
 	hasCause := map[string]bool{"1": true}
+	for _, number := range dashed {
+		if id := strconv.Itoa(number); id != "1" && hopOf[id] == 0 {
+			delete(hopOf, id) // its first copy is unknown, so no colored link may touch it
+		}
+	}
 	for _, link := range plottedLink.FindAllStringSubmatch(string(svg), -1) {
 		a, b := link[1], link[2]
+		links = append(links, [2]string{a, b})
 		require.Subset(t, slices.Collect(maps.Keys(hopOf)), []string{a, b}, "both ends of a link are reached")
 		hasCause[a] = hasCause[a] || hopOf[b] < hopOf[a]
 		hasCause[b] = hasCause[b] || hopOf[a] < hopOf[b]
@@ -205,5 +238,5 @@ func checkPlot(t *testing.T, o Options) (dashed []int) {
 	for id := range hopOf {
 		assert.True(t, hasCause[id], "node %s has the message from nowhere", id)
 	}
-	return dashed
+	return dashed, links
 }

@@ -66,6 +66,31 @@ func TestLateLinesCloseTheConnection(t *testing.T) {
 	})
 }
 
+// The client reads only after the connection was closed. The longest reply still waits in the node's socket then.
+func TestAResetLeavesTheReplyWhole(t *testing.T) {
+	t.Parallel()
+	testenv.NeedLinux(t, "keeps the received bytes after a reset")
+	onRealSockets(t, func(t *testing.T) {
+		listener := listen(t)
+		defer listener.Close()
+
+		for _, size := range []int{10, 32 << 10, 200 << 10} {
+			conn := connect(t, listener.Addr().String())
+			accepted, err := listener.Accept()
+			require.NoError(t, err)
+
+			c := newConnection(newRawConn(accepted))
+			_, err = newReplyWriter(c, testTimeout).Write(make([]byte, size))
+			require.NoError(t, err)
+			resetOnClose(c)
+			require.NoError(t, c.Close())
+
+			reply, _ := io.ReadAll(conn)
+			assert.Equal(t, size, len(reply))
+		}
+	})
+}
+
 func TestLinesThatWaitInTheSocketAreFurtherLines(t *testing.T) {
 	t.Parallel()
 	onRealSockets(t, func(t *testing.T) {

@@ -35,6 +35,39 @@ func TestByHand(t *testing.T) {
 	}
 }
 
+func TestASecondLineEndsAnInteractiveNetcat(t *testing.T) {
+	t.Parallel()
+	for _, first := range []string{"/PEERS", "/HELP", "/REMOVE 9", "hello"} {
+		sub(t, first, func(l *lab) {
+			if _, err := exec.LookPath("nc.openbsd"); err != nil {
+				l.Skip("nc.openbsd is not installed")
+			}
+			l.start("line -n 1")
+			reply := make([]byte, len(l.say(1, first+"\n")))
+
+			patience := testenv.Patience(l.T)
+			host, port, _ := net.SplitHostPort(l.node(1).Addr)
+			nc := exec.CommandContext(patience, "nc.openbsd", host, port)
+			keyboard, err := nc.StdinPipe()
+			require.NoError(l, err)
+			screen, err := nc.StdoutPipe()
+			require.NoError(l, err)
+			require.NoError(l, nc.Start())
+
+			_, err = io.WriteString(keyboard, first+"\n")
+			require.NoError(l, err)
+			_, err = io.ReadFull(screen, reply)
+			require.NoError(l, err)
+			_, err = io.WriteString(keyboard, "/NEW two\n")
+			require.NoError(l, err)
+
+			_ = nc.Wait()
+			assert.NoError(l, patience.Err(), "nc ends by itself")
+			assert.Zero(l, l.status(1).Messages)
+		})
+	}
+}
+
 // typeInto runs a client with one line of input, and returns its output.
 func (l *lab) typeInto(program string, id int, line string) string {
 	_, port, _ := net.SplitHostPort(l.node(id).Addr)

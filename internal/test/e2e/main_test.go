@@ -19,10 +19,11 @@ func TestMain(m *testing.M) {
 
 // The exit codes of gossip that these tests expect.
 const (
-	exitFailed     = 1
-	exitUsage      = 2
-	exitGoal       = 3
-	exitTimedOut   = 4
-	exitNotRunning = 10
-	exitBusy       = 11
+	exitFailed      = 1
+	exitUsage       = 2
+	exitGoal        = 3
+	exitTimedOut    = 4
+	exitNotRunning  = 10
+	exitBusy        = 11
+	exitInterrupted = 130
 )

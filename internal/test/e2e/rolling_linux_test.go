@@ -72,3 +72,22 @@ func TestAWaitNoticesThatADeathSplitsTheNetwork(t *testing.T) {
 	assert.Contains(t, string(rest), "the goal was 100%: node 4 has no path from node 1")
 	assert.Contains(t, string(rest), "node 3 is dead")
 }
+
+func TestRestartNodeSelectsTheSameNodesAsSubscribe(t *testing.T) {
+	t.Parallel()
+	l := newLab(t)
+	l.start("full -n 4")
+	l.do("remove-node 3")
+
+	for _, nodes := range []string{"all", "1..4", "1,2..4"} {
+		assert.Equal(l, "1,2,4", l.field("subscribe "+nodes+" news", "nodes.*"))
+		assert.Equal(l, "1,2,4", l.field("restart-node "+nodes, "restarts.*.node"))
+	}
+	assert.Equal(l, "4,1,2", l.field("restart-node 4,1 all", "restarts.*.node"), "the given order stays")
+
+	const exitNoSuchNode = 12
+	for _, nodes := range []string{"3", "2,3,4", "1..3", "1..5"} {
+		l.fails(exitNoSuchNode, "subscribe "+nodes+" news")
+		assert.NotContains(l, l.fails(exitNoSuchNode, "restart-node "+nodes), "restarted")
+	}
+}

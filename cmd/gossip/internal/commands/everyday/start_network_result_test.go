@@ -100,7 +100,7 @@ func TestAStartSaysWhatAUserMayNotExpect(t *testing.T) {
 		}, "^$"},
 		"loss": {func(_ *running.Command, rec *record.Network) {
 			rec.Faults = record.LinkFaults(link.Settings{Loss: 0.1})
-		}, "^warning: nodes will miss messages "},
+		}, "^warning: nodes may miss messages "},
 		"a membership": {func(_ *running.Command, rec *record.Network) { rec.Membership = "swim" },
 			"^membership swim chooses the peers"},
 		"a membership with --quiet": {func(c *running.Command, rec *record.Network) {
