@@ -28,9 +28,9 @@ gossip() {
 }
 
 busy=11
-gossip start-network random-regular 3 --seed 7 --latency 5ms || {
+gossip start-network random-regular 3 --seed 7 --latency 10ms || {
 	[ $? -eq $busy ]
-	gossip start-network random-regular 3 --seed 7 --latency 5ms --ports-origin 0
+	gossip start-network random-regular 3 --seed 7 --latency 10ms --ports-origin 0
 }
 gossip send-message 1 "Hello World" --wait
 gossip get-messages 10

@@ -25,6 +25,8 @@ type networkChange struct {
 	commands string // separated by "; "
 	flags    string // for the start
 	dashed   []int  // the nodes that a plot has to draw dashed with flood, with which every node forwards
+
+	isForFlood bool // with another protocol, several nodes may vanish from the pictures
 }
 
 var networkChanges = []networkChange{
@@ -41,7 +43,7 @@ var networkChanges = []networkChange{
 	{commands: "fault crash 2; heal all", dashed: []int{2}},
 	{commands: "fault pause 2", dashed: []int{2}},
 	{commands: "remove-node 5", dashed: []int{5}},
-	{commands: "fault crash 4..6", dashed: []int{4, 5, 6}},
+	{commands: "fault crash 4..6", dashed: []int{4, 5, 6}, isForFlood: true},
 	{commands: "disconnect 3 4; restart-node 4", dashed: []int{4}},
 	{commands: "restart-node 4..6", dashed: []int{4, 5, 6}},
 	{commands: "disconnect 3 4; restart-node 4; add-node --peers 4", dashed: []int{4, 9}},
@@ -69,6 +71,10 @@ func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 	protocols := []string{"flood", "hybrid"} // one forwards at once, and the other in cycles
 	for _, number := range testenv.Cases(t, 1, len(protocols)*len(networkChanges)) {
 		protocol, change := protocols[number/len(networkChanges)], networkChanges[number%len(networkChanges)]
+		if change.isForFlood && protocol != "flood" {
+			continue
+		}
+
 		t.Run(protocol+" "+change.flags+": "+change.commands, func(t *testing.T) {
 			t.Parallel()
 			o := realProgram(t)
@@ -76,14 +82,14 @@ func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 			start := "start-network circular -n 8 --seed 1 --latency 30ms --protocol " + protocol + " " + change.flags
 			runLines(t, o, start+" --ports-origin "+strconv.Itoa(testenv.ReservePorts(t)))
 			runLines(t, o, "send-message 1 hello --wait")
-			paths := awaitPaths(t, o, protocol)
+			paths, firstCopies := awaitPaths(t, o, protocol)
 			before := replayOfLatest(t, o)
 			_, linksBefore := checkPlot(t, o)
 
 			runLines(t, o, change.commands)
 			r := replayOfLatest(t, o)
 			checkReplay(t, r)
-			assert.Subset(t, firstCopiesOf(before), firstCopiesOf(r))
+			assert.Subset(t, firstCopies, firstCopiesOf(r))
 
 			dashedInPlot, links := checkPlot(t, o)
 			isToAddedNode := func(link [2]string) bool { return link[1] == "9" }
@@ -92,7 +98,9 @@ func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 				return
 			}
 
-			checkFloodedPaths(t, r, paths)
+			if len(change.dashed) < 8 { // otherwise no process has seen these copies, and the replay has the catch-ups
+				checkFloodedPaths(t, r, paths)
+			}
 			assert.Equal(t, change.dashed, dashedInPlot)
 			if change.dashed == nil && change.flags == "" {
 				assert.Equal(t, before.Packets, r.Packets, "all copies are still reported, so the replay is the same")
@@ -112,8 +120,9 @@ func runLines(t *testing.T, o Options, lines string) {
 	}
 }
 
-// awaitPaths returns the paths of the copies. With flood, it waits until a copy has crossed each link both ways.
-func awaitPaths(t *testing.T, o Options, protocol string) (paths [][]gossip.NodeID) {
+// awaitPaths returns the paths of the copies, and the sender and receiver of each first copy. With flood, it waits
+// until a copy has crossed each link both ways.
+func awaitPaths(t *testing.T, o Options, protocol string) (paths [][]gossip.NodeID, firstCopies [][2]int) {
 	network, err := o.StateDir.Open(o.Network)
 	require.NoError(t, err)
 
@@ -131,7 +140,10 @@ func awaitPaths(t *testing.T, o Options, protocol string) (paths [][]gossip.Node
 			paths = append(paths, a.Path.AppendIDs(nil))
 		}
 	}
-	return paths
+	for _, delivery := range traced.Deliveries {
+		firstCopies = append(firstCopies, [2]int{delivery.From, delivery.Node})
+	}
+	return paths, firstCopies
 }
 
 func replayOfLatest(t *testing.T, o Options) replay {

@@ -46,7 +46,8 @@ are faint and dashed.
 
 With --message, the plot shows how one message spread. A node's color shows the number of hops that the
 message took to reach it, and nodes that do not have the message are hollow. A node that has forwarded the message,
-and has since been removed, crashed, paused or restarted, is dashed.
+and has since been removed, crashed, paused or restarted, is dashed. Its link is colored only if the first copy of
+another node came through it.
 
 The extension of FILE selects an image, or an export of the graph:
 

@@ -49,8 +49,8 @@ func drawSpread(ctx context.Context, network *cluster.Network, message string, g
 	return o, graph, err
 }
 
-// firstDeliveries returns how the message first reached each node, by node ID. A node that has had the message, but whose
-// first copy is unknown, gets no path.
+// firstDeliveries returns how the message first reached each node, by node ID. A node that has had the message, but
+// whose first copy is unknown, gets no path.
 func firstDeliveries(transits []observe.Transit, hasParts bool) map[int]render.Delivery {
 	deliveries := make(map[int]render.Delivery)
 	for _, c := range transits {
