@@ -131,6 +131,12 @@ func (o Options) traceMessage(r *http.Request, history *faultHistory) (replay, e
 
 	rec := network.RecordWith(nodes)
 	traced.MarkLateStarts(rec, nodes)
+	knowsFirstCopy := func(node observe.Node) bool { return len(node.Arrivals) > 0 && !node.HasRefetched }
+	if !slices.ContainsFunc(traced.Live, knowsFirstCopy) {
+		return replay{}, problem.Usagef("no node knows any more how the message spread: its holders have restarted").
+			WithHint("send a new message")
+	}
+
 	catchUp, late := traced.DropCatchUp(rec, nodes)
 
 	shown := newReplay(presentNetwork{rec, nodes, history}, []observe.Traced{traced}, 0)

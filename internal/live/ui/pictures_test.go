@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
@@ -47,7 +48,6 @@ var networkChanges = []networkChange{
 	{commands: "disconnect 3 4; restart-node 4", dashed: []int{4}},
 	{commands: "restart-node 4..6", dashed: []int{4, 5, 6}},
 	{commands: "disconnect 3 4; restart-node 4; add-node --peers 4", dashed: []int{4, 9}},
-	{commands: "restart-node all", dashed: []int{1, 2, 3, 4, 5, 6, 7, 8}},
 	{commands: "fault partition 2,3"},
 	{commands: "fault corrupt 2"},
 	{commands: "heal latency"},
@@ -98,15 +98,30 @@ func TestPicturesKeepCauseAndEffectAfterEachChange(t *testing.T) {
 				return
 			}
 
-			if len(change.dashed) < 8 { // otherwise no process has seen these copies, and the replay has the catch-ups
-				checkFloodedPaths(t, r, paths)
-			}
+			checkFloodedPaths(t, r, paths)
 			assert.Equal(t, change.dashed, dashedInPlot)
 			if change.dashed == nil && change.flags == "" {
 				assert.Equal(t, before.Packets, r.Packets, "all copies are still reported, so the replay is the same")
 			}
 		})
 	}
+}
+
+func TestNoPictureHasAFirstCopyAfterAllNodesHaveRestarted(t *testing.T) {
+	t.Parallel()
+	o := realProgram(t)
+	stopAtEnd(t, o)
+	runLines(t, o, "start-network circular -n 7 --ports-origin "+strconv.Itoa(testenv.ReservePorts(t)))
+	runLines(t, o, "send-message 1 hello --wait; restart-node all")
+
+	dashed, links := checkPlot(t, o)
+	assert.Len(t, dashed, 7)
+	assert.Empty(t, links)
+
+	listed := ask[messagePage](t, o, "/network/messages", pageRequest{}).Messages[0]
+	body, err := json.Marshal(listed.Source)
+	require.NoError(t, err)
+	assert.Contains(t, post(t, o, "/network/trace", string(body)).Body.String(), "no node knows any more")
 }
 
 // runLines runs commands that are separated by "; ". The words of a fault become one argument.
@@ -213,7 +228,7 @@ var (
 )
 
 // checkPlot checks that each reached node of a plot has a colored link to a node of an earlier hop, and that only the
-// origin has the hop 0. A dashed node may have no hop. It returns the dashed nodes and the colored links.
+// origin has the hop 0. A dashed node may have no link. It returns the dashed nodes and the colored links.
 func checkPlot(t *testing.T, o Options) (dashed []int, links [][2]string) {
 	file := filepath.Join(t.TempDir(), "spread.svg")
 	gossipCommand(t, o, "plot", file, "--message", "hello")
@@ -235,11 +250,6 @@ func checkPlot(t *testing.T, o Options) (dashed []int, links [][2]string) {
 	assert.Equal(t, dashed != nil, strings.Contains(string(svg), "Dashed:"), "the subtitle explains the dashed nodes")
 
 	hasCause := map[string]bool{"1": true}
-	for _, number := range dashed {
-		if id := strconv.Itoa(number); id != "1" && hopOf[id] == 0 {
-			delete(hopOf, id) // its first copy is unknown, so no colored link may touch it
-		}
-	}
 	for _, link := range plottedLink.FindAllStringSubmatch(string(svg), -1) {
 		a, b := link[1], link[2]
 		links = append(links, [2]string{a, b})
@@ -248,7 +258,10 @@ func checkPlot(t *testing.T, o Options) (dashed []int, links [][2]string) {
 		hasCause[b] = hasCause[b] || hopOf[a] < hopOf[b]
 	}
 	for id := range hopOf {
-		assert.True(t, hasCause[id], "node %s has the message from nowhere", id)
+		number, _ := strconv.Atoi(id)
+		hasLink := slices.ContainsFunc(links, func(link [2]string) bool { return slices.Contains(link[:], id) })
+		isUnknown := slices.Contains(dashed, number) && !hasLink
+		assert.True(t, hasCause[id] || isUnknown, "node %s has the message from nowhere", id)
 	}
 	return dashed, links
 }

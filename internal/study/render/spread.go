@@ -44,8 +44,13 @@ func (s *scene) showSpread(in input) {
 		d, isReached := in.Deliveries[n.id]
 		n.hollow = !isReached || d.IsInferred
 		n.isDashed = d.IsInferred
-		if d.Path == nil {
+		if !isReached {
 			n.group = 0
+			n.color = axisColor()
+			continue
+		}
+		if d.Path == nil {
+			n.group = s.lastHop + 1 // in SVG, the dashed nodes of a group share one color
 			n.color = axisColor()
 			continue
 		}

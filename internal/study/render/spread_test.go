@@ -84,6 +84,15 @@ func TestAnInferredDeliveryIsDashedInEachFormat(t *testing.T) {
 	}
 }
 
+func TestANodeWithoutAKnownPathHasNoLinkAndNotTheColorOfAHop(t *testing.T) {
+	deliveries := map[int]Delivery{1: {Path: []int{1}, IsInferred: true}, 2: {IsInferred: true}}
+	svg := parse(t, bytesOf(t, path(t, 2), SVG, Options{Deliveries: deliveries}))
+
+	assert.Len(t, pick(svg, "node", "dashed"), 2)
+	assert.Len(t, pick(svg, "node", "dashed", "g0"), 1)
+	assert.Empty(t, pick(svg, "first"))
+}
+
 func TestLegendFits(t *testing.T) {
 	measurer, err := newTextMeasurer()
 	require.NoError(t, err)
