@@ -35,8 +35,13 @@ func (n *Network) RestartNodes(ctx context.Context, ids []int, onRestart func(Re
 			}
 			onRestart(report)
 
-			if left := order[i+1:]; report.MessagesLost && len(left) > 0 {
-				return failedHandoverError(id, sortedSet(left))
+			switch left := sortedSet(order[i+1:]); {
+			case len(left) == 0:
+			case report.MessagesLost:
+				return failedHandoverError(id, left)
+			case ctx.Err() != nil:
+				return problem.Newf(problem.Failed, "interrupted before the restart of %s", text.Nodes(left)).
+					Offer("to go on", "restart-node", nodeList(left))
 			}
 		}
 		return nil

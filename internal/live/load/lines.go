@@ -109,9 +109,11 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 	if awaited.Accepted < sent.Accepted {
 		o.Note(s.retained.uncheckedNote(sent.Accepted))
 	}
-	if awaited.Accepted > 0 {
-		sent.Spread, err = awaited.Wait(ctx, waiter, last)
+	if awaited.Accepted == 0 {
+		return sent, waiter.RequirePaths(ctx, node)
 	}
+
+	sent.Spread, err = awaited.Wait(ctx, waiter, last)
 	return sent, err
 }
 

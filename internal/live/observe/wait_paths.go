@@ -1,10 +1,12 @@
 package observe
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"gossip/internal/base/note"
+	"gossip/internal/base/problem"
 	"gossip/internal/base/wait"
 	"gossip/internal/cluster/record"
 )
@@ -32,6 +34,29 @@ func (w *Waiter) findPaths(ctx context.Context) (_ paths, ok bool) {
 	}
 	p := pathsOf(network.Current(ctx), w.topic)
 	return p, ctx.Err() == nil
+}
+
+// RequirePaths takes the place of Wait if no message is left to await. It fails if too many nodes have no path from the
+// origin, so that the expiry of the messages does not turn a wait that would fail into a success.
+func (w *Waiter) RequirePaths(ctx context.Context, origin int) error {
+	p, ok := w.findPaths(ctx)
+	if !ok {
+		return cmp.Or(ctx.Err(), w.network.CheckRunning())
+	}
+
+	var live []int
+	for _, c := range w.clients {
+		if !p.isDead(c.node) {
+			live = append(live, c.node)
+		}
+	}
+
+	cutOff := p.cutOff([]int{origin}, live)
+	if len(live)-len(cutOff) >= w.Coverage.Of(len(live)) {
+		return nil
+	}
+	return problem.Newf(problem.Missed, "the goal was %v, but %s", &w.Coverage, noPathText(cutOff, origin)).
+		WithAdvice(p.advice(cutOff, origin))
 }
 
 // checkPaths checks whether so many nodes have no path that the goal cannot be met. If so, it records these nodes

@@ -158,6 +158,18 @@ func TestAnErrorShowsARequestThatWorks(t *testing.T) {
 	}
 }
 
+func TestAnErrorOfRelayAsksForTheFormOfItsExample(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		addr := startFor(t, wire.VerbRelay)
+		for _, line := range []string{"/RELAY", "/RELAY hello", "/RELAY [1]", `/RELAY ["a_1"]`} {
+			refusal := failure(t, talk(t, addr, line+"\n"))
+			assert.Contains(t, refusal, `/RELAY takes ["<id>", [<path>]]`)
+			assert.NotContains(t, refusal, "|")
+		}
+	})
+}
+
 func TestErrorsWithoutAnExample(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -52,6 +52,8 @@ func TestLongStreamOutlastsItsRetention(t *testing.T) {
 	}{
 		"the rest arrives": {timeout: "1m", rest: "b\nc\n", want: "the first 1 of 3 messages .*\nReached 3 of 3"},
 		"there is no rest": {timeout: "1m", want: "no message could be checked any more.*\n$"},
+		"there is no rest and no path": {setup: "fault partition 3", timeout: "1s", code: exitGoal,
+			want: "node 3 has no path from node 1"},
 		"the rest is missing": {setup: "fault partition 3", timeout: "1s", rest: "b\n", code: exitGoal,
 			want: "(?s)the first 1 of 2 messages .*3 lacks? some"},
 	} {
@@ -116,6 +118,21 @@ func TestATraceNamesTheNodesThatStartedAfterItsMessage(t *testing.T) {
 			assert.Equal(l, test.want, l.field("trace old", "started_later.*"))
 			assert.Contains(l, l.do("trace old"), "started after the message was sent")
 			assert.NotContains(l, l.do("trace new"), "started after")
+		})
+	}
+}
+
+// The peer that confirms a message also has its spare in the journal, which is no delivery.
+func TestAResumeKeepsEachDelivery(t *testing.T) {
+	t.Parallel()
+	for _, protocol := range []string{"flood", "hybrid"} {
+		sub(t, protocol, func(l *lab) {
+			l.start("full -n 4 --durable --latency 20ms --protocol " + protocol)
+			l.do("send-message 1 hello --wait")
+			before := l.field("trace", "deliveries")
+
+			l.doAll("stop-network;start-network --resume")
+			assert.Equal(l, before, l.field("trace", "deliveries"))
 		})
 	}
 }

@@ -145,6 +145,17 @@ func TestADisturbedWaitReportsWhatHappened(t *testing.T) {
 	}
 }
 
+func TestLongInterruptedRestartNamesTheRemainingNodes(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	cmd := newLab(t).beginWait(nodeWait{flags: "--protocol gossipsub", setup: "fault --latency=6s;fault crash 3",
+		line: "restart-node all", hasBegun: hasLinks(3, 2)})
+
+	require.NoError(t, cmd.Process.Signal(os.Interrupt))
+	assert.Equal(t, exitInterrupted, cmd.exitCode())
+	assert.Contains(t, cmd.output(), "interrupted before the restart of nodes 1, 2")
+}
+
 // hasOwnNetwork reports whether the command runs a network in a temporary directory.
 func (w nodeWait) hasOwnNetwork() bool {
 	return slices.Contains([]string{"run", "compare"}, strings.Fields(w.line)[0])
