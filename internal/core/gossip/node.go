@@ -226,13 +226,10 @@ func (n *Node) ensureSessions() *sessions { return &n.ensureExtras().sessions }
 // check the limits, because the message was within them when it first arrived.
 func (n *Node) Restore(m *Message, relays uint8, first Arrival) {
 	i, known := n.store.Find(m.Key)
-	switch {
-	case !known:
+	if !known {
 		position := n.store.add(m, relays)
 		n.store.addArrivalHere(n, position, first.Path, first.At)
-	case m.sameAs(n.store.record(i).Message): // the earlier call was for a spare, and this one is for the delivery
-		n.store.record(i).Arrivals[0] = first
-	case m.beats(n.store.record(i).Message):
+	} else if m.beats(n.store.record(i).Message) {
 		n.store.replace(i, m)
 	}
 }

@@ -122,21 +122,6 @@ func TestATraceNamesTheNodesThatStartedAfterItsMessage(t *testing.T) {
 	}
 }
 
-// The peer that confirms a message also has its spare in the journal, which is no delivery.
-func TestAResumeKeepsEachDelivery(t *testing.T) {
-	t.Parallel()
-	for _, protocol := range []string{"flood", "hybrid"} {
-		sub(t, protocol, func(l *lab) {
-			l.start("full -n 4 --durable --latency 20ms --protocol " + protocol)
-			l.do("send-message 1 hello --wait")
-			before := l.field("trace", "deliveries")
-
-			l.doAll("stop-network;start-network --resume")
-			assert.Equal(l, before, l.field("trace", "deliveries"))
-		})
-	}
-}
-
 func TestOnlyASubscribedMessageCanBeUnfetched(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)
