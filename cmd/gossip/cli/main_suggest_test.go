@@ -70,6 +70,10 @@ func TestACorrectionKeepsEachTypedNumberOrSaysWhyNot(t *testing.T) {
 		assert.Equal(t, []string{"gossip " + want}, commands)
 	}
 
+	hint, commands := advise("simulate grid 3x4 -n 20")
+	assert.Equal(t, []string{"gossip simulate grid 4 -n 12"}, commands)
+	assert.Contains(t, hint, "which is 12 for 3x4")
+
 	for _, kind := range topology.Kinds() {
 		if kind.Name == topology.Grid { // its two numbers are the rows and the columns
 			continue

@@ -39,10 +39,15 @@ func (r *retainedMessages) expire(nowNS int64) {
 	r.times = r.times[expired:]
 }
 
-// checkable returns the end of a stream that can still be checked at a time.
+// checkable returns the end of a stream that can still be checked at a time. That is the whole stream unless its first
+// message has expired.
 func (r *retainedMessages) checkable(all Sent, nowNS int64) Sent {
-	r.expire(nowNS)
+	_, firstNS, _ := gossip.ParseID(all.FirstID) // the ID is from a node, and so is valid
+	if time.Duration(nowNS-firstNS) < r.retain {
+		return all
+	}
 
+	r.expire(nowNS)
 	recent := all
 	recent.Accepted = len(r.times)
 	if recent.Accepted > 0 {

@@ -22,3 +22,12 @@ func TestOnlyRetainedMessagesAreAwaited(t *testing.T) {
 	assert.Zero(t, r.checkable(Sent{Accepted: 100}, int64(time.Hour)).Accepted)
 	assert.Contains(t, r.uncheckedNote(100).Text, "no message could be checked")
 }
+
+func TestAStreamWithinItsRetentionIsAwaitedWhole(t *testing.T) {
+	r := retainedMessages{retain: time.Minute}
+	r.add("line_1")
+
+	all := Sent{Accepted: 1, FirstID: "line_1", LastID: "line_1"}
+	assert.Equal(t, all, r.checkable(all, int64(59*time.Second)))
+	assert.Zero(t, r.checkable(all, int64(61*time.Second)).Accepted)
+}

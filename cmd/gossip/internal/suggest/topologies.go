@@ -3,6 +3,7 @@ package suggest
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,17 +52,19 @@ func gridAsArgument(r refusal) []candidate {
 	rows, _ := strconv.Atoi(size[1])
 	columns, _ := strconv.Atoi(size[2])
 	nodes := strconv.Itoa(rows * columns)
-	if r.Has("num-nodes") && r.Items[r.Index("num-nodes")].Value != nodes {
-		return nil // the line has two sizes, and either may be the intended one
-	}
 	line := rest.WithFlag("num-nodes", nodes)
+
+	reason := sizeReason
+	if r.Has("num-nodes") { // the typed value is replaced
+		reason += fmt.Sprintf(", which is %s for %s", nodes, size[0])
+	}
 
 	switch {
 	case kind.Name == topology.Grid:
 		line = line.Insert(line.Arguments()[0]+1, cmdline.Argument(size[2]))
-		return []candidate{{Line: line, reason: "the parameter is the number of columns, and " + sizeReason}}
+		return []candidate{{Line: line, reason: "the parameter is the number of columns, and " + reason}}
 	case len(params) == 1 && rows == columns:
-		return []candidate{{Line: line, reason: sizeReason}}
+		return []candidate{{Line: line, reason: reason}}
 	}
 	return nil
 }
